@@ -1,10 +1,10 @@
 import Samples
 
-/// Nodes for things and relationships for what is between them.
+/// Writes the sample data sets as graphs, with entities as nodes linked by relationships.
 struct GraphSample: SampleWriter {
   private func quoted(_ text: String) -> String { "'\(text)'" }
 
-  /// A constraint first: it keeps a sample from being made twice.
+  /// Starts with a uniqueness constraint, which prevents loading a sample twice.
   private func script(
     _ name: String, unique label: String, _ key: String, _ statements: [String], _ contents: String,
     _ question: String
@@ -15,7 +15,7 @@ struct GraphSample: SampleWriter {
       statements: [constraint] + statements, contents: contents, question: question)
   }
 
-  /// One statement for many: a row of each, and what is made of it.
+  /// Builds one UNWIND statement that applies `rest` to each of the rows.
   private func unwind(_ rows: [String], _ rest: String) -> String {
     "UNWIND [\n  " + rows.joined(separator: ",\n  ") + "\n] AS row " + rest + ";"
   }

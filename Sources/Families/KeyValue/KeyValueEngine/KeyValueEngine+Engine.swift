@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// What the shell asks of the engine between statements.
+/// The `Engine` methods that the shell calls between statements.
 extension KeyValueEngine {
   func advance() throws(EngineError) {
     let now = environment.time.nowMilliseconds
@@ -18,7 +18,8 @@ extension KeyValueEngine {
     return earlier(earlier(keyspace.waits.nextDeadline, keyspace.nextExpiry), nextSync)
   }
 
-  /// Nobody waits for this. What fails is remembered, refuses the next change, and is tried again.
+  /// The background fsync. A failure is recorded, causes the next write to be rejected, and is
+  /// retried.
   private func syncPeriodically(_ now: Int64) {
     do throws(StorageError) {
       store.log?.lastSyncMilliseconds = now
@@ -51,12 +52,12 @@ extension KeyValueEngine {
     }
   }
 
-  /// Which member a later SPOP or RANDOMKEY draws depends on this seed.
+  /// Resets the random seed, which determines what later SPOP and RANDOMKEY commands return.
   ///
-  /// Which keys are evicted depends on access clocks, which no log has, and what is refused depends
-  /// on every byte of memory. So an engine that can be read quickly is: it is then like the one
-  /// that will be opened over the image. A large one is only while memory has a bound: one that is
-  /// set later may find it a few bytes off.
+  /// Eviction depends on access clocks, which are not logged, and OOM errors depend on exact memory
+  /// use. A small keyspace is therefore reloaded from disk, so that it matches an engine opened
+  /// from the same disk image. A large one is reloaded only if `maxmemory` is set; a limit set
+  /// later may see memory use that differs by a few bytes.
   func reseed(_ seed: UInt64) {
     let isSmall =
       keyspace.keyCount <= Self.rereadKeyCountMax
@@ -64,16 +65,16 @@ extension KeyValueEngine {
     if isSmall || keyspace.settings.pointee.maxMemoryBytes > 0,
       (store.log?.segmentSizeBytes ?? 0) <= Self.rereadSizeBytesMax
     {
-      // If it can't be read, it stays as it is.
+      // If reloading fails, keep the current keyspace.
       do throws(StorageError) { try read() } catch {}
     }
-    // How full a table is shows in views, which copies try.
+    // Views show the load of each hash table, so it must be the same in a copy of this engine.
     keyspace.settle(now: environment.time.nowMilliseconds)
     keyspace.reseed(
       Environment(
         time: environment.time, disk: environment.disk, interrupt: environment.interrupt,
         seed: seed))
-    // What libraries keep to themselves is gone with the machine.
+    // Discard the internal state of function libraries, which a restart would lose too.
     if hasRunScripts { scriptRuntime.close() }
   }
 

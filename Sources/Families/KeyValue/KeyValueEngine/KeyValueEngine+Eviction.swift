@@ -1,8 +1,8 @@
 import EngineAPI
 
 extension KeyValueEngine {
-  /// Evicts keys until memory is under `maxmemory`. What is evicted is logged as DEL, because which
-  /// keys were drawn depends on how they lay in memory.
+  /// Evicts keys until memory is under `maxmemory`. Evictions are logged as DEL, because the
+  /// sampled keys depend on the memory layout.
   func makeRoom(
     for command: Command, _ index: Int, _ session: KeyValueSession
   ) throws(EngineError) {
@@ -21,7 +21,7 @@ extension KeyValueEngine {
     throw outOfMemory
   }
 
-  /// With what would let the command through.
+  /// The OOM error, with a hint on how to make the command succeed.
   private var outOfMemory: EngineError {
     var error = EngineError.outOfMemory
     error.hint = MemoryBound(keyspace).wayOut

@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// From words to a reply: what is checked before a command, and what is done after it.
+/// Command execution: the checks before a command, and the logging and notifications after it.
 extension KeyValueEngine {
   /// Runs one command of a session.
   func execute(_ words: Words, for session: KeyValueSession) throws(EngineError) -> Outcome {
@@ -22,13 +22,13 @@ extension KeyValueEngine {
       throw error
     }
     if session.wait != nil { return .blocked(waitsFor: nil) }
-    // What a subscription confirms is a message, and no answer that could be left out.
+    // Subscription confirmations are messages, not replies, so CLIENT REPLY does not suppress them.
     let isSilent = session.isSilent() && !words[0].text.lowercased().hasSuffix("subscribe")
     return isSilent ? .written("", then: nil) : .reply(session.inProtocol(reply))
   }
 
   /// Runs a command, and then serves the clients that waited for its keys.
-  /// - Parameter commandIndex: in the ``CommandTable``; nil for an unknown command.
+  /// - Parameter commandIndex: the index in the ``CommandTable``; nil for an unknown command.
   @inline(__always)
   func respond(to words: Words, commandIndex: Int?, for session: KeyValueSession)
     throws(EngineError) -> Reply
@@ -81,7 +81,7 @@ extension KeyValueEngine {
       session.breakQueue()
       let error = EngineError.wrongArgumentCount(command.name)
       guard command.name == "exec" else { throw error }
-      // A malformed EXEC ends the transaction all the same.
+      // A malformed EXEC still ends the transaction.
       session.endTransaction()
       throw .reply(
         "EXECABORT Transaction discarded because of: " + error.message.dropFirst("ERR ".count))
@@ -105,7 +105,7 @@ extension KeyValueEngine {
     try makeRoom(for: command, index, session)
   }
 
-  /// A script may only read: it hears of a disk that refuses when it first writes.
+  /// A script might only read, so a log failure is saved and reported at its first write.
   private func prepareLogForScript() {
     logRefusal = nil
     guard store.needsCare(keyspace.settings.pointee.logSync) else { return }
@@ -137,7 +137,7 @@ extension KeyValueEngine {
     var (reply, failure) = (Reply.null, EngineError?.none)
     do throws(EngineError) {
       reply = try command.run(call)
-      // Cancelled on the way, it may hold only a part.
+      // An interrupted read may have produced only a partial reply.
       if command.flags.contains(.readOnly) { try call.stopIfInterrupted() }
     } catch {
       failure = error
@@ -156,7 +156,7 @@ extension KeyValueEngine {
     if changeCount != 0 {
       keyspace.statistics.pointee.peakMemoryBytes = max(
         keyspace.statistics.pointee.peakMemoryBytes, keyspace.heap.usedBytes)
-      // What EXEC and scripts ran has been logged as one record.
+      // The commands run by EXEC or a script have already been logged as one record.
       if command.flags.isDisjoint(with: [.notQueued, .step]) {
         session.lastTrace.logged = try log(words, databaseIndex: databaseBefore, at: now)
       }
@@ -166,11 +166,11 @@ extension KeyValueEngine {
     throw failure
   }
 
-  /// The clock was set back, behind the end of a key that is gone. Whoever reads the log at its
-  /// times would find the key again, so what follows goes behind a snapshot without it.
+  /// Handles a clock that moved back to before the expiry time of a deleted key. Replay would
+  /// resurrect the key, so later records must follow a snapshot that does not contain it.
   private func beginLogAnew() {
     keyspace.expiredUntil = .min
-    // A disk that refuses this is told of by the next change.
+    // If the checkpoint fails, the next write reports the error.
     do throws(EngineError) { try checkpoint() } catch {}
   }
 
@@ -194,8 +194,8 @@ extension KeyValueEngine {
 
   // MARK: - Logging
 
-  /// Puts what a command did into the log; inside of EXEC, into the record of the transaction.
-  /// - Returns: the position of its own record; empty if it has none.
+  /// Logs a command's effects. Inside EXEC, appends them to the transaction's record instead.
+  /// - Returns: the log range of the command's own record; empty if it has none.
   private func log(_ words: Words, databaseIndex: Int, at now: Int64) throws(EngineError)
     -> Range<UInt64>
   {
@@ -219,8 +219,7 @@ extension KeyValueEngine {
     return logged
   }
 
-  /// A transaction may change the database in its course, so its record says it before each
-  /// command.
+  /// Prefixes commands with SELECT, because a transaction may switch databases between commands.
   func selecting(_ databaseIndex: Int, _ commands: [[[UInt8]]]) -> [[[UInt8]]] {
     [[Array("SELECT".utf8), Array(String(databaseIndex).utf8)]] + commands
   }
@@ -235,9 +234,9 @@ extension KeyValueEngine {
     propagate(record, databaseIndex: 0, at: now)
   }
 
-  /// Makes the newest records durable if they are to be before they are acknowledged (`always`); if
-  /// the disk refuses, the change is taken back. Otherwise the buffer goes to the disk before the
-  /// next change or before the answer leaves, whichever comes first.
+  /// With `appendfsync always`, syncs the newest records before they are acknowledged, and rolls
+  /// the change back if that fails. Otherwise the buffer is written before the next change or
+  /// before the reply is sent, whichever comes first.
   func commitLog() throws(EngineError) {
     let settings = keyspace.settings
     if settings.pointee.logSync.isAlways {
@@ -249,8 +248,8 @@ extension KeyValueEngine {
     if store.needsRewrite(settings) { rewriteLog() }
   }
 
-  /// Shortens a log that has become long. The change that made it so is logged already: what fails
-  /// here is no failure of that change.
+  /// Rewrites a log that has grown too long. The triggering change is already logged, so a failure
+  /// here does not fail that command.
   private func rewriteLog() {
     do throws(StorageError) {
       try writeSnapshot()

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// MONITOR: who sees every command of the others.
+/// MONITOR, which streams the executed commands to the monitoring clients.
 extension KeyValueEngine {
-  /// Tells those who watch of a command that has run.
+  /// Sends an executed command to all monitoring clients.
   func tellMonitors(_ command: Command, _ words: Words, of session: KeyValueSession, at now: Int64)
   {
     guard !command.flags.contains(.admin) else { return }

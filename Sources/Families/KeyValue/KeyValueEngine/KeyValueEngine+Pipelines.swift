@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Several commands of a client in one call, which saves the server's work for each of them.
+/// Pipelining: runs several of a client's commands in one call to reduce per-command overhead.
 extension KeyValueEngine {
   /// The commands of one call share a clock reading, so a call ends once they have taken this long.
   private static let pipelineNanosecondsMax: UInt64 = 1_000_000

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Blocked commands: served when a key gets something, ended when their time is up.
+/// Blocked commands, which are served when a key becomes ready or end when they time out.
 extension KeyValueEngine {
-  /// Tries again the commands that wait on keys which got something, first come first served. What
-  /// they do may make other keys ready, so this goes on until nothing changes.
+  /// Retries the commands blocked on ready keys, in FIFO order. They may make other keys ready, so
+  /// this repeats until no key is ready.
   func serveWaits() throws(EngineError) {
     while keyspace.waits.hasReadyKeys {
       for key in keyspace.waits.takeReadyKeys() {
@@ -14,8 +14,7 @@ extension KeyValueEngine {
     }
   }
 
-  /// Runs a blocked command once more; if it still has nothing to answer it stays where it is in
-  /// the queue.
+  /// Retries a blocked command. If it still cannot be served, it keeps its position in the queue.
   private func retry(_ wait: Wait, on key: KeyPlace) throws(EngineError) {
     let session = wait.session
     let words = session.splitter.copy(wait.words)
@@ -40,7 +39,7 @@ extension KeyValueEngine {
     finish(session, result)
   }
 
-  /// Answers the waits whose time is up.
+  /// Completes the blocked commands whose timeouts have expired.
   func endDueWaits(now: Int64) {
     for wait in keyspace.waits.due(now: now) {
       if wait.isPostponed {
@@ -55,11 +54,11 @@ extension KeyValueEngine {
 }
 
 extension Call {
-  /// Blocks the session until one of the keys gets something or the time is up.
+  /// Blocks the session until one of the keys becomes ready or the timeout expires.
   ///
-  /// Inside of a transaction, and while the log is replayed, nothing ever blocks: the command
-  /// answers `timeoutReply` at once. While a blocked command is tried again it stays blocked.
-  /// - Parameter timeoutMilliseconds: 0 waits for ever.
+  /// Inside a transaction or during log replay, the command never blocks and returns `timeoutReply`
+  /// immediately. A blocked command that is being retried stays blocked.
+  /// - Parameter timeoutMilliseconds: 0 waits forever.
   func block(
     on keys: [Word], timeoutMilliseconds: Int64, timeoutReply: Reply
   ) -> Reply {
@@ -78,17 +77,17 @@ extension Call {
     return .null
   }
 
-  /// The keys that a command may be served from now: all it names, or, when a blocked command is
-  /// tried again, the one that got something.
+  /// The keys that may serve a command: all its keys or, on a retry, only the one that became
+  /// ready.
   func servableKeys(_ keys: [Word]) -> [Word] {
     guard let ready = client.retriedKey else { return keys }
     return keys.filter { key in withWord(ready) { $0.equals(key) } }.prefix(1).map { $0 }
   }
 
-  /// A time-out in seconds, as blocking commands take it: a decimal number, 0 for ever.
+  /// Parses a blocking command's timeout, given in decimal seconds. 0 means no timeout.
   func timeoutMilliseconds(at index: Int) throws(EngineError) -> Int64 {
     guard let seconds = NumberText.double(words[index]) else { throw .timeoutNotFloat }
-    // More milliseconds than fit 64 bits count as negative, as they do in Redis 7.0.
+    // As in Redis 7.0, a timeout that overflows 64-bit milliseconds counts as negative.
     guard seconds >= 0, seconds * 1000 < 0x1p63 else { throw .timeoutNegative }
     return Int64((seconds * 1000).rounded(.up))
   }

@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// The kv engine: a keyspace, the log and snapshots that keep it, and its sessions.
+/// The kv engine: a keyspace, the log and snapshots that persist it, and its sessions.
 ///
 ///     session ─► execute ─► command ─► keyspace
 ///                   │                     │ changed
 ///                   │◄────────────────────┘
 ///                   └─► log (append, write, sync) ─► served waits, pushes
 ///
-/// Log records hold commands, the time at which they ran, and the database; replaying them at those
-/// times gives the same keyspace, so nothing else is logged: no expirations, no access clocks.
+/// A log record holds commands, the time at which they ran, and the database index. Replaying them
+/// at those times rebuilds the same keyspace, so expirations and access clocks are not logged.
 final class KeyValueEngine: Engine {
   let environment: Environment
   var keyspace: Keyspace
@@ -17,14 +17,14 @@ final class KeyValueEngine: Engine {
   private var nextSessionID: Int64 = 1
   var events = EventQueue()
   let pipelineReader = PipelineReader()
-  /// What opening found.
+  /// The results of recovery at startup.
   var recoveryReport = RecoverySnapshot()
-  /// Commands of the running EXEC that changed something, to be logged as one record.
+  /// The running EXEC's commands that made changes. They are logged as one record.
   var transactionRecord: [[[UInt8]]]?
-  /// The time of all that EXEC or a script does. Their record has one, so a key that expired on the
-  /// way would make another keyspace when the log is read.
+  /// The frozen clock of the running EXEC or script. Its log record has a single timestamp, so a
+  /// key that expired midway would make replay diverge.
   var stepMilliseconds: Int64?
-  /// Whether EXEC or a script is running. Only a paused one lets another client's command in.
+  /// Whether EXEC or a script is running. Other clients' commands can run only while it is paused.
   var isInStep: Bool { stepMilliseconds != nil }
   /// Set while the engine is a shard.
   var clusterMode: ClusterMode?
@@ -33,10 +33,10 @@ final class KeyValueEngine: Engine {
   /// Set on a node of a ring: builds the keyspace of the whole cluster, for `\dump`.
   var dumpSource: (() throws(EngineError) -> Keyspace)?
   var isRingNode: Bool { dumpSource != nil }
-  /// What EVALSHA finds.
+  /// The script cache used by EVALSHA.
   var scripts = ScriptCache()
   private var madeScriptRuntime: ScriptRuntime?
-  /// Made for the first script.
+  /// The Lua runtime, created when the first script runs.
   var scriptRuntime: ScriptRuntime {
     if let madeScriptRuntime { return madeScriptRuntime }
     let runtime = ScriptRuntime(self)
@@ -46,9 +46,9 @@ final class KeyValueEngine: Engine {
   var hasRunScripts: Bool { madeScriptRuntime != nil }
   /// Set by CLIENT PAUSE.
   var pause: Pause?
-  /// Sessions that see every command.
+  /// The number of sessions in MONITOR mode.
   var monitorCount = 0
-  /// Set while a script runs: why the disk takes nothing now.
+  /// While a script runs, the error that prevents writing to the log, if any.
   var logRefusal: EngineError?
 
   init(environment: Environment) throws(EngineError) {
@@ -67,7 +67,7 @@ final class KeyValueEngine: Engine {
     return session
   }
 
-  /// A wait has ended: its answer is taken by the shell.
+  /// Completes a blocked command and queues its result for the shell.
   func finish(_ session: KeyValueSession, _ result: Result<Outcome, EngineError>) {
     if case .failure(let error) = result { keyspace.statistics.pointee.noteError(error.code) }
     events.append(FinishedWait(session: session.name, result: result))
@@ -84,7 +84,7 @@ final class KeyValueEngine: Engine {
     sessions.removeAll { $0 === session }
   }
 
-  /// Gives a session the number of a new one.
+  /// Assigns a session a new client ID.
   func renumber(_ session: KeyValueSession) {
     session.id = nextSessionID
     nextSessionID += 1

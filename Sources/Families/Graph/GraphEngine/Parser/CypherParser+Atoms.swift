@@ -2,7 +2,7 @@ import EngineAPI
 import UnicodeText
 
 extension CypherParser {
-  /// A literal, a variable, a call, or something in brackets.
+  /// Parses a literal, variable, function call or bracketed expression.
   mutating func atom() throws(EngineError) -> Expression {
     let start = index
     let kind = try atomKind()
@@ -42,7 +42,7 @@ extension CypherParser {
     }
   }
 
-  // Brackets.
+  // Bracketed expressions.
 
   private mutating func parenthesized() throws(EngineError) -> Expression.Kind {
     if let pattern = attemptPattern() { return .pattern(pattern) }
@@ -64,7 +64,7 @@ extension CypherParser {
     return .map(items)
   }
 
-  /// A list, a list made of another one, or a list made of matches.
+  /// Parses a list literal, a list comprehension or a pattern comprehension.
   private mutating func bracketed() throws(EngineError) -> Expression.Kind {
     if let comprehension = try patternComprehension() { return comprehension }
     try expectSymbol("[")
@@ -88,7 +88,7 @@ extension CypherParser {
     else { return false }
     var depth = 0
     for later in tokens[index...] {
-      // The commas of a CASE separate no list elements.
+      // Commas inside a CASE do not separate list elements.
       if depth == 0, isWord(later, "WHERE") || isWord(later, "CASE") { return true }
       guard later.kind == .symbol else { continue }
       switch Unicode.Scalar(text[later.start]) {
@@ -131,7 +131,7 @@ extension CypherParser {
       PatternComprehension(pattern: pattern, condition: condition, result: result))
   }
 
-  // Words.
+  // Expressions that start with a name.
 
   private mutating func word() throws(EngineError) -> Expression.Kind {
     if !isAtSymbol("(", ahead: 1), !isAtSymbol(".", ahead: 1) {
@@ -160,7 +160,7 @@ extension CypherParser {
     return .subquery(use, query)
   }
 
-  /// Patterns without a clause are a MATCH.
+  /// Parses a subquery body. Bare patterns are an implicit MATCH.
   private mutating func queryOrPatterns() throws(EngineError) -> Query {
     let selectors: [StaticString] = ["SHORTEST", "ANY", "ALL", "SHORTESTPATH", "ALLSHORTESTPATHS"]
     guard isAtSymbol("(") || isAtSymbol("=", ahead: 1) || selectors.contains(where: isAt) else {
@@ -173,7 +173,7 @@ extension CypherParser {
     return Query(parts: [.init(clauses: [.match(match)], place: place(from: start))])
   }
 
-  /// Calls that are no functions: they name a variable, or take a pattern.
+  /// Parses constructs that look like function calls but bind a variable or take a pattern.
   private mutating func specialCall() throws(EngineError) -> Expression.Kind? {
     let quantifiers: [(StaticString, Quantifier)] = [
       ("ALL", .all), ("ANY", .any), ("NONE", .none), ("SINGLE", .single),
@@ -245,7 +245,8 @@ extension CypherParser {
     return .function(side ?? (arguments.count > 1 ? "btrim" : "trim"), arguments, isDistinct: false)
   }
 
-  /// `name(`, `date.truncate(`: the name, if a call begins here. Names are left as they are.
+  /// The function name if a call such as `name(` or `date.truncate(` starts here. Preserves its
+  /// case.
   private func functionName() -> String? {
     var distance = 0
     while isAtSymbol(".", ahead: distance + 1), token(ahead: distance + 2).kind == .name {
@@ -276,7 +277,7 @@ extension CypherParser {
     if name.lowercased() == "size", let first = arguments.first,
       case .pattern(let path) = first.kind
     {
-      // As Neo4j 4 had it: how often the pattern is found.
+      // As in Neo4j 4, this counts the matches of the pattern.
       let one = Expression(.integer(1), at: first.place)
       let found = PatternComprehension(pattern: path, condition: nil, result: one)
       arguments[0] = Expression(.patternComprehension(found), at: first.place)

@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension CypherParser {
-  /// Clauses, joined by UNION.
+  /// Parses one or more clause sequences joined by UNION.
   mutating func query() throws(EngineError) -> Query {
     try checkDepth()
     var query = Query(parts: [try part()])
@@ -37,7 +37,7 @@ extension CypherParser {
     }
   }
 
-  /// - Returns: nil where no clause begins.
+  /// - Returns: nil if no clause starts at the current token.
   private mutating func clause() throws(EngineError) -> Clause? {
     let start = index
     if take("MATCH") { return try match(from: start, isOptional: false) }
@@ -106,7 +106,7 @@ extension CypherParser {
     return .match(match)
   }
 
-  /// One USING, which in a join hint may name several variables.
+  /// Parses one USING hint. A join hint may name several variables.
   private mutating func hints() throws(EngineError) -> [PlannerHint] {
     let start = index
     index += 1
@@ -165,7 +165,7 @@ extension CypherParser {
     return .forEach(variable: variable, in: list, clauses)
   }
 
-  // SET and REMOVE.
+  // SET and REMOVE items.
 
   private mutating func setItem() throws(EngineError) -> SetItem {
     let start = index
@@ -192,7 +192,7 @@ extension CypherParser {
     }
   }
 
-  /// `:A:B`, `IS A`, `:$(name)`
+  /// Parses the labels of a SET or REMOVE item: `:A:B`, `IS A`, `:$(name)`.
   private mutating func labelNames() throws(EngineError) -> [Expression] {
     var names: [Expression] = []
     if take("IS") { names.append(try labelName()) }
@@ -211,7 +211,7 @@ extension CypherParser {
     return name
   }
 
-  /// `$(`
+  /// Whether a dynamic label, which starts with `$(`, is next.
   var isAtDynamicLabel: Bool {
     token.kind == .parameter && text(of: token).count == 1 && isAtSymbol("(", ahead: 1)
   }
@@ -230,7 +230,7 @@ extension CypherParser {
     }
   }
 
-  // WITH and RETURN.
+  // WITH and RETURN clauses.
 
   mutating func projection(from start: Int, isReturn: Bool) throws(EngineError)
     -> Projection
@@ -284,7 +284,7 @@ extension CypherParser {
     }
   }
 
-  // CALL.
+  // CALL clauses.
 
   private mutating func call(from start: Int, isOptional: Bool) throws(EngineError) -> Clause {
     if isAtSymbol("{") || isAtSymbol("(") {
@@ -341,7 +341,7 @@ extension CypherParser {
     return call
   }
 
-  /// After `CALL { … } IN`. The options may come in any order, each at most once.
+  /// Parses the options after `CALL { … } IN`. They may come in any order, each at most once.
   private mutating func transactionParts() throws(EngineError) -> TransactionParts {
     var parts = TransactionParts()
     if !isAt("TRANSACTIONS"), !take("CONCURRENT") {

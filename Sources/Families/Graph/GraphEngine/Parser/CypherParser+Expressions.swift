@@ -1,7 +1,7 @@
 import EngineAPI
 import UnicodeText
 
-/// Expressions, from the operator that binds least to the one that binds most.
+/// Expression parsing, from the lowest operator precedence to the highest.
 extension CypherParser {
   mutating func expression() throws(EngineError) -> Expression {
     try checkDepth()
@@ -14,7 +14,7 @@ extension CypherParser {
     }
   }
 
-  /// `a OR b OR c`, from left to right.
+  /// Parses a left-associative operator chain such as `a OR b OR c`.
   private mutating func chain(
     of words: [(StaticString, BinaryOperator)], areSymbols: Bool = false,
     _ operand: (inout CypherParser) throws(EngineError) -> Expression
@@ -35,7 +35,7 @@ extension CypherParser {
     var count = 0
     while take("NOT") { count += 1 }
     var result = try comparison()
-    // Two of them are none, but for the type.
+    // Pairs of NOT cancel out, but at least one NOT is kept so that the operand is type-checked.
     for _ in 0..<(count > 2 ? 2 - count % 2 : count) {
       result = Expression(.not(result), at: place(from: start))
     }
@@ -59,7 +59,7 @@ extension CypherParser {
       ? first : Expression(.comparison(first, comparisons), at: place(from: start))
   }
 
-  /// `a IN b`, `a STARTS WITH b`, `a IS NULL` and their like.
+  /// Parses predicates such as `a IN b`, `a STARTS WITH b` and `a IS NULL`.
   private mutating func predicate() throws(EngineError) -> Expression {
     let start = index
     var left = try sum()
@@ -109,7 +109,7 @@ extension CypherParser {
     return Expression(.comparison(subject, [comparison]), at: place(from: start))
   }
 
-  /// After `IS`: `NULL`, `NOT NULL`, `NFC NORMALIZED`, `:: INTEGER`, `Person`.
+  /// Parses the predicate after `IS`: `NULL`, `NOT NULL`, `NFC NORMALIZED`, `:: INTEGER`, `Person`.
   private mutating func isPredicate(_ operand: Expression, from start: Int) throws(EngineError)
     -> Expression
   {
@@ -152,7 +152,7 @@ extension CypherParser {
     try checkDepth()
     let start = index
     if takeSymbol("-") {
-      // The smallest integer can only be written with its sign.
+      // Parse the sign with the literal: the magnitude of `Int64.min` alone would overflow.
       if token.kind == .integer {
         let number = try integerLiteral(isNegative: true)
         return try postfix(Expression(number, at: place(from: start)), from: start)
@@ -173,7 +173,7 @@ extension CypherParser {
     return .integer(value)
   }
 
-  // What stands behind an operand.
+  // Postfix operators.
 
   mutating func postfixExpression() throws(EngineError) -> Expression {
     let start = index
@@ -202,7 +202,8 @@ extension CypherParser {
     }
   }
 
-  /// `n:A&B`. In `[n IN nodes WHERE n:A|B | n.name]`, the last bar ends the condition.
+  /// Parses a label test such as `n:A&B`. In `[n IN nodes WHERE n:A|B | n.name]`, the last `|` ends
+  /// the condition.
   private mutating func labelPredicate() throws(EngineError) -> LabelExpression {
     guard barEndsExpression else { return try labelExpression() }
     var result = try labelConjunction()
@@ -231,7 +232,7 @@ extension CypherParser {
     return .index(owner, first)
   }
 
-  /// An expression in brackets of its own: a `|` in it is of labels again.
+  /// Parses an expression inside its own brackets, where `|` separates labels again.
   mutating func inBrackets() throws(EngineError) -> Expression {
     try reading(barEnds: false) { (parser) throws(EngineError) in try parser.expression() }
   }

@@ -48,7 +48,7 @@ extension CypherParser {
   }
 
   /// Reads `YIELD … ORDER BY … SKIP … LIMIT … WHERE …`, a WHERE, or nothing.
-  /// - Parameter earlier: the columns of the commands before this one.
+  /// - Parameter earlier: the columns of the preceding commands.
   private mutating func selection(from listing: Listing, keeping earlier: [String])
     throws(EngineError) -> ([ProcedureCall.Yield], Projection)
   {
@@ -71,7 +71,7 @@ extension CypherParser {
       yields.append(.init(column: column, variable: item.name, place: item.expression.place))
     }
     let names = earlier + yields.map(\.variable)
-    // ORDER BY and WHERE may also use the columns under their own names.
+    // ORDER BY and WHERE may also refer to columns by their original names.
     for column in listing.procedure.columns where !names.contains(column.name) {
       yields.append(.init(column: column.name, variable: column.name, place: selection.place))
     }

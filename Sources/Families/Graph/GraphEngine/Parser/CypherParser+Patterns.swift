@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension CypherParser {
-  /// `p = shortestPath((a)-[*]-(b))`
+  /// Parses a path pattern with an optional variable: `p = shortestPath((a)-[*]-(b))`.
   mutating func pathPattern() throws(EngineError) -> PathPattern {
     let start = index
     var variable: String?
@@ -43,7 +43,8 @@ extension CypherParser {
     return pattern
   }
 
-  /// `SHORTEST 2 PATHS`, `SHORTEST 2 GROUPS`, `ALL SHORTEST`, `ANY SHORTEST`, `ANY 2`, `ALL`
+  /// Parses a path selector: `SHORTEST 2 PATHS`, `SHORTEST 2 GROUPS`, `ALL SHORTEST`, `ANY
+  /// SHORTEST`, `ANY 2` or `ALL`.
   private mutating func selector() throws(EngineError) -> PathPattern.Selector {
     guard isAt("SHORTEST") || isAt("ANY") || isAt("ALL"), !isAtSymbol("=", ahead: 1) else {
       return .all
@@ -67,7 +68,7 @@ extension CypherParser {
     if isAtGroup {
       let (inner, condition) = try group()
       guard let length = try quantifier() else {
-        // Parentheses around a whole pattern change nothing.
+        // Parentheses without a quantifier do not change the pattern.
         var whole = inner
         whole.condition = .conjunction(of: [inner.condition, condition].compactMap { $0 })
         whole.place = place(from: start)
@@ -98,7 +99,7 @@ extension CypherParser {
     isAtSymbol("(") && isAtSymbol("(", ahead: isAtSymbol("=", ahead: 2) ? 3 : 1)
   }
 
-  /// `((a)-[r]->(b) WHERE …)`
+  /// Parses a parenthesized path pattern: `((a)-[r]->(b) WHERE …)`.
   private mutating func group() throws(EngineError) -> (PathPattern, Expression?) {
     index += 1
     let variable = isAtSymbol("(") ? nil : try expectName()
@@ -119,7 +120,7 @@ extension CypherParser {
     return (pattern, condition)
   }
 
-  /// A repeated pattern with the node behind it, which may be left out.
+  /// Builds a hop from a quantified path pattern and the optional node pattern after it.
   private mutating func hop(
     _ inner: PathPattern, _ condition: Expression?, _ length: RelationshipPattern.Length,
     from start: Int
@@ -191,7 +192,7 @@ extension CypherParser {
     return link
   }
 
-  /// `*`, `*2`, `*1..3`, `*..3`, behind the star.
+  /// Parses the length after the `*` in `*`, `*2`, `*1..3` or `*..3`.
   private mutating func length() throws(EngineError) -> RelationshipPattern.Length {
     let first = try bound()
     guard takeSymbol("..") else {
@@ -209,7 +210,7 @@ extension CypherParser {
     return Int(clamping: value)
   }
 
-  /// `+`, `*`, `{2}`, `{1,3}` behind a relationship.
+  /// Parses a quantifier after a relationship: `+`, `*`, `{2}` or `{1,3}`.
   private mutating func quantifier() throws(EngineError) -> RelationshipPattern.Length? {
     if takeSymbol("+") { return .init(min: 1, max: nil) }
     if takeSymbol("*") { return .init(min: 0, max: nil) }
@@ -228,11 +229,11 @@ extension CypherParser {
     return length
   }
 
-  // Labels and types.
+  // Label and relationship type expressions.
 
   static let labelCountMax = 1000
 
-  /// `A|B`, `A&!B`, `A:B`, `%`
+  /// Parses a label expression such as `A|B`, `A&!B`, `A:B` or `%`.
   mutating func labelExpression() throws(EngineError) -> LabelExpression {
     try checkDepth()
     var result = try labelConjunction()

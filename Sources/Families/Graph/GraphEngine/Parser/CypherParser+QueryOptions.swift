@@ -11,7 +11,7 @@ extension CypherParser {
     "replan": ["force", "skip"], "inferSchemaParts": ["off", "most_selective_label"],
   ]
 
-  /// What may precede a query, in any order: `EXPLAIN`, `PROFILE`, `CYPHER 5 runtime=slotted`.
+  /// Parses the query prefixes, in any order: `EXPLAIN`, `PROFILE`, `CYPHER 5 runtime=slotted`.
   mutating func queryPrefix() throws(EngineError) -> GraphStatement.Mode {
     // Neo4j Browser's prefix for a query that manages its own transactions.
     if takeSymbol(":") { try expect("AUTO") }

@@ -27,7 +27,7 @@ extension CypherParser {
     token.kind == .name ? String(decoding: text(of: token), as: UTF8.self).uppercased() : ""
   }
 
-  /// A name or a parameter.
+  /// Parses a schema name, given as an identifier or a parameter.
   mutating func symbolicName() throws(EngineError) -> Expression {
     if text(of: token).first == UInt8(ascii: "$") { return try atom() }
     let place = token.place
@@ -58,7 +58,7 @@ extension CypherParser {
       isIdempotent: try takeIf(not: false))
   }
 
-  /// `:Person(name, born)`
+  /// Parses the legacy index syntax: `:Person(name, born)`.
   private mutating func legacyIndex() throws(EngineError) -> IndexDefinition {
     try expectSymbol(":")
     let label = try expectName()
@@ -68,7 +68,7 @@ extension CypherParser {
     return IndexDefinition(name: "", labels: [label], keys: keys)
   }
 
-  /// `(n:Person)`, `()-[r:KNOWS|LIKES]-()`
+  /// Parses the target of an index or constraint: `(n:Person)` or `()-[r:KNOWS|LIKES]-()`.
   private mutating func owner() throws(EngineError) -> (
     variable: String, labels: [String], isLink: Bool
   ) {
@@ -92,7 +92,7 @@ extension CypherParser {
     return (variable, labels, isLink)
   }
 
-  /// `n.name`, `(n.name, n.born)`, `[n.name, n.bio]`
+  /// Parses the properties of `variable`: `n.name`, `(n.name, n.born)` or `[n.name, n.bio]`.
   private mutating func ownedKeys(of variable: String) throws(EngineError) -> [String] {
     let start = index
     let closing: StaticString? = takeSymbol("(") ? ")" : takeSymbol("[") ? "]" : nil
@@ -199,7 +199,8 @@ extension CypherParser {
 }
 
 extension CypherType {
-  /// A union of storable types and of lists that hold one such type without nulls.
+  /// Whether a constraint can require this type: a union of storable types and of lists that hold
+  /// one such type without nulls.
   fileprivate var isConstraintType: Bool {
     isNullable && !members.isEmpty
       && members.allSatisfy { member in

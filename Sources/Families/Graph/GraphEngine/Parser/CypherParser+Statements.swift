@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension CypherParser {
-  /// A whole statement, with or without a `;` behind it.
+  /// Parses a complete statement with an optional trailing `;`.
   mutating func statement() throws(EngineError) -> GraphStatement {
     while takeSymbol(";") {}
     let statement = try anyStatement()

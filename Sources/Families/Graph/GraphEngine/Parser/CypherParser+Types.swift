@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension CypherParser {
-  /// The names of types, as words. A name comes before any other that it starts with.
+  /// Type names, split into words. Each name precedes any name that is a prefix of it.
   private static let typeNames: [(words: [String], type: CypherType)] = {
     let synonyms: [(String, CypherType.Kind)] = [
       ("BOOL", .boolean), ("VARCHAR", .string), ("INT", .integer), ("SIGNED INTEGER", .integer),
@@ -27,7 +27,7 @@ extension CypherParser {
   /// Bounds the work of normalizing a type.
   private static let typeTokenCountMax = 500
 
-  /// `INTEGER`, `LIST<STRING NOT NULL>`, `INTEGER! | FLOAT!`
+  /// Parses a type such as `INTEGER`, `LIST<STRING NOT NULL>` or `INTEGER! | FLOAT!`.
   mutating func cypherType() throws(EngineError) -> CypherType { try unionType(from: index) }
 
   private mutating func unionType(from start: Int, isEnclosed: Bool = false) throws(EngineError)

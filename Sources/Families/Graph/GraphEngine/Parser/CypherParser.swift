@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Reads Cypher: openCypher 9, and what Neo4j 5 has added to it.
+/// Parses Cypher: openCypher 9 plus the additions of Neo4j 5.
 ///
-/// A parser by recursive descent over all tokens. Keywords are names: which word is one depends on
-/// its place, so that `match`, `count` or `in` may be names, too.
+/// A recursive-descent parser over a token array. Keywords are not reserved but recognized by
+/// position, so `match`, `count` and `in` can also be identifiers.
 ///
 /// **Source:** openCypher, `cypher.ebnf`; Neo4j, *Cypher Manual 5*.
 struct CypherParser {
@@ -12,7 +12,7 @@ struct CypherParser {
   let meter: StackMeter
   var index = 0
   private let dead = DeadEnds()
-  /// Set within `[x IN list | x]`, where a `|` is none of labels.
+  /// Set inside `[x IN list | x]`, where `|` ends the expression instead of separating labels.
   var barEndsExpression = false
 
   init(_ text: [UInt8], _ meter: StackMeter) throws(EngineError) {
@@ -21,7 +21,7 @@ struct CypherParser {
     self.meter = meter
   }
 
-  // Tokens.
+  // Token access.
 
   var token: CypherToken { tokens[min(index, tokens.count - 1)] }
 
@@ -33,7 +33,7 @@ struct CypherParser {
 
   var isAtEnd: Bool { token.kind == .end }
 
-  /// Whether a token is a certain word, in any case. `word` is in capitals.
+  /// Whether a token matches `word`, ignoring case. `word` must be uppercase.
   func isWord(_ token: CypherToken, _ word: StaticString) -> Bool {
     guard token.kind == .name, token.end - token.start == word.utf8CodeUnitCount else {
       return false
@@ -59,7 +59,7 @@ struct CypherParser {
     return true
   }
 
-  /// Goes on behind a word if it is there.
+  /// Consumes the keyword if it is next, and returns whether it was.
   mutating func take(_ word: StaticString) -> Bool {
     guard isAt(word) else { return false }
     index += 1
@@ -86,7 +86,7 @@ struct CypherParser {
     return CypherText.name(text(of: token))
   }
 
-  /// `a, b, c`
+  /// Parses a comma-separated list: `a, b, c`.
   mutating func list<Item>(
     _ item: (inout CypherParser) throws(EngineError) -> Item
   ) throws(EngineError) -> [Item] {
@@ -95,15 +95,15 @@ struct CypherParser {
     return items
   }
 
-  /// From a token up to where the parser stands.
+  /// The source span from the token at `start` through the last consumed token.
   func place(from start: Int) -> Place {
     Place(start: tokens[start].start, end: tokens[max(start, index - 1)].end)
   }
 
-  // Patterns look like expressions for a while.
+  // Backtracking: a pattern and an expression can start with the same tokens.
 
-  /// Where no pattern has been found. What was tried once is not tried again: nested brackets would
-  /// double the work with each level.
+  /// Memoizes the tokens at which parsing a pattern failed. Without it, each level of nested
+  /// parentheses would double the work.
   private final class DeadEnds {
     var places: Set<Int> = []
   }
@@ -111,7 +111,8 @@ struct CypherParser {
   /// Records that no pattern starts at a token.
   func markDeadEnd(_ start: Int) { dead.places.insert(start) }
 
-  /// A pattern with a relationship at least, and what must follow it; else nothing is taken.
+  /// Tries to parse a pattern with at least one relationship, followed by input that `isFollowed`
+  /// accepts. Consumes nothing on failure.
   mutating func attemptPattern(before isFollowed: (CypherParser) -> Bool = { _ in true })
     -> PathPattern?
   {
@@ -128,7 +129,7 @@ struct CypherParser {
     return nil
   }
 
-  // Errors.
+  // Syntax errors.
 
   func unexpected(_ wanted: String) -> EngineError {
     if isAtEnd { return .syntax("Unexpected end of input: expected \(wanted)", at: token.place) }
@@ -136,10 +137,11 @@ struct CypherParser {
     return .syntax("Invalid input '\(found)': expected \(wanted)", at: token.place)
   }
 
-  /// What stands in each other so often is walked without danger, however small the stack is left.
+  /// The maximum expression depth. Trees this deep are safe to traverse even with little stack
+  /// left.
   private static let depthMax = 5000
 
-  /// Of `a + a + a + …`, which takes no stack while it is read.
+  /// Checks the depth of chains such as `a + a + a + …`, which are parsed without recursion.
   func checkDepth(of expression: Expression) throws(EngineError) {
     if expression.depth > Self.depthMax { throw .tooDeep() }
   }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What a commit did, in a line.
+/// Formats a one-line summary of a commit's changes.
 enum ChangeText {
   static let sizeMax = 60
 

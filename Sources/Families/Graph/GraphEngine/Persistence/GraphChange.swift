@@ -1,22 +1,22 @@
 import EngineAPI
 
-/// What a commit has left of an entity, or a change of the schema: what a record of the log holds.
+/// An entry of a log record: the committed state of an entity, or a schema change.
 ///
-/// A record is a list of these, all or nothing:
+/// A record is a list of entries and is applied atomically:
 ///
-/// | kind | then |
+/// | kind | payload |
 /// | --- | --- |
 /// | 0 node | number, labels, properties (name, value) |
-/// | 1 node gone | number |
+/// | 1 node deleted | number |
 /// | 2 relationship | number, type, start, end, properties |
-/// | 3 relationship gone | number |
+/// | 3 relationship deleted | number |
 /// | 4 index, 5 constraint | its definition |
-/// | 6 index gone, 7 constraint gone | its name |
-/// | 8 numbers | the next free node and relationship |
+/// | 6 index dropped, 7 constraint dropped | its name |
+/// | 8 numbers | the next free node and relationship numbers |
 /// | 9 transaction ID | the last committed transaction; only on the servers of a cluster |
 ///
-/// Integers are varints, names have their length in front. Names stand as text: their numbers are
-/// given out anew each time.
+/// Integers are varints, and names are length-prefixed. Names are stored as text because their
+/// token IDs are reassigned on every load.
 enum GraphChange: Sendable {
   case node(NodeID, labels: [String], properties: [GraphMap.Entry])
   case nodeGone(NodeID)
@@ -30,7 +30,7 @@ enum GraphChange: Sendable {
   case numbers(nodes: Int, relationships: Int)
   case transactionID(Int)
 
-  // Writing.
+  // Encoding.
 
   func append(to bytes: inout [UInt8]) {
     func head(_ kind: UInt8, _ number: UInt32) {
@@ -101,7 +101,7 @@ enum GraphChange: Sendable {
     bytes.append(list: constraint.keys) { $0.append(text: $1) }
   }
 
-  // Reading.
+  // Decoding.
 
   static func changes(in payload: [UInt8]) throws(RecordFault) -> [GraphChange] {
     let result = payload.withUnsafeBytes { bytes -> Result<[GraphChange], RecordFault> in
@@ -190,7 +190,7 @@ enum GraphChange: Sendable {
 }
 
 extension GraphStore {
-  /// Does what a record says.
+  /// Replays one logged change.
   func apply(_ change: GraphChange) {
     switch change {
     case .node(let id, let labels, let properties):
@@ -220,7 +220,8 @@ extension GraphStore {
     entries.map { Property(key: keys.intern($0.name), value: $0.value) }
   }
 
-  // What a commit writes of an entity, without a value between: there may be a million.
+  // Encodes an entity's current state without building a ``GraphChange``, because a commit may
+  // contain a million entities.
 
   func appendChange(of id: NodeID, to bytes: inout [UInt8]) {
     guard isThere(id) else { return GraphChange.nodeGone(id).append(to: &bytes) }

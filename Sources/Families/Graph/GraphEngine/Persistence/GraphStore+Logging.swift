@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// The graph in a ``SnapshotLog``: records and chunks are lists of ``GraphChange``.
+/// Persists the graph in a ``SnapshotLog``. Records and chunks are lists of ``GraphChange``.
 extension GraphStore: LoggedStore {
   static let format = CheckpointFormat(name: "snapshot", magic: "LOUPECY1")
 

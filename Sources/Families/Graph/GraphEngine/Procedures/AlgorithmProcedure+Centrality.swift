@@ -44,7 +44,7 @@ extension AlgorithmProcedure {
     }
   }
 
-  /// One node or a list of them.
+  /// Accepts a single node or a list of nodes.
   static func nodes(_ value: GraphValue?) -> [GraphValue] {
     if case .list(let values)? = value { values } else { value.map { [$0] } ?? [] }
   }

@@ -48,7 +48,7 @@ extension AlgorithmProcedure {
     return (property, isConsecutive)
   }
 
-  /// Each node's first community: its seed, or else a number of its own above all seeds.
+  /// Each node's initial community: its seed, or else a unique number greater than all seeds.
   private static func seeds(_ property: String?, _ graph: ProjectedGraph) throws(EngineError)
     -> [Int64]
   {

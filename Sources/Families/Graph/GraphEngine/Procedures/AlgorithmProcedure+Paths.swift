@@ -64,7 +64,7 @@ extension AlgorithmProcedure {
     for end in search.order where ends.contains(end) {
       let nodes = search.path(to: end)
       try context.charge(nodes.count * 256)
-      // The relationships are virtual, and carry the cost up to their end.
+      // The relationships are virtual, and each carries the cumulative cost to its end node.
       var path = GraphPath(from: graph.nodes[start])
       for (from, to) in zip(nodes, nodes.dropFirst()) {
         let cost = Property(

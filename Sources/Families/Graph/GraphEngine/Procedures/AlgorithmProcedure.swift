@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// A GDS algorithm, from which one procedure for each execution mode is made.
+/// A GDS algorithm, from which one procedure per execution mode is generated.
 ///
 /// `stream` returns the rows, `stats` only summarizes them, `mutate` stores them in the named
 /// graph, and `write` stores them in the database.
 ///
 /// **Source:** Neo4j Graph Data Science manual, "Running algorithms".
 struct AlgorithmProcedure: Sendable {
-  /// What a row describes.
+  /// The kind of result row.
   enum Output: Sendable {
     /// A node's ID and its value.
     case nodes
@@ -19,7 +19,7 @@ struct AlgorithmProcedure: Sendable {
 
   struct Result {
     var rows: [[GraphValue]]
-    /// By the names of ``statistics``.
+    /// Summary values, keyed by the column names in ``statistics``.
     var statistics: () -> GraphMap = { [:] }
     /// The column that `mutate` and `write` store; by default the one after the IDs.
     var storedColumn: Int?
@@ -56,7 +56,7 @@ struct AlgorithmProcedure: Sendable {
   var columns: [GraphProcedure.Column]
   var statistics: [GraphProcedure.Column] = []
   var acceptsWeights = true
-  /// The key that leaves small communities out of `stream` and `write`.
+  /// The configuration key that excludes small communities from `stream` and `write`.
   var sizeKey: String?
   /// Reads the algorithm's own configuration keys.
   var configure: @Sendable (Options) throws(EngineError) -> Computation
@@ -96,7 +96,7 @@ struct AlgorithmProcedure: Sendable {
   }
 
   private func procedure(_ mode: Mode) -> GraphProcedure {
-    // The clock stands still while a statement runs, so all durations are 0.
+    // The clock does not advance during a statement, so all durations are 0.
     var counters = ["preProcessingMillis", "computeMillis", "postProcessingMillis"]
     let written = output == .pairs ? "relationshipsWritten" : "nodePropertiesWritten"
     if mode != .stats { counters += ["\(mode)Millis", written] }
@@ -127,7 +127,7 @@ struct AlgorithmProcedure: Sendable {
     }
   }
 
-  /// The figure is Loupe's own: the memory of the graph while an algorithm reads it.
+  /// The estimate is Loupe's own: the memory that the graph occupies while an algorithm reads it.
   private func estimate(_ mode: Mode) -> GraphProcedure {
     GraphProcedure(
       name: "gds.\(name).\(mode).estimate", summary: "estimates the memory required",

@@ -32,7 +32,7 @@ struct GraphMetadata {
     let type: String
     fileprivate(set) var outCount = 0
     fileprivate(set) var inCount = 0
-    /// The nodes that have outgoing relationships, and the incoming ones of those nodes.
+    /// The number of nodes with outgoing relationships, and of those nodes' incoming relationships.
     fileprivate(set) var sourceCount = 0
     fileprivate(set) var sourceInCount = 0
     /// The labels of the end nodes.

@@ -90,7 +90,7 @@ extension GraphProcedure {
   ]
 }
 
-/// Which kinds of node there are, what they have, and how they are linked.
+/// The graph's inferred schema: label combinations, their properties and their relationships.
 struct GraphShape {
   struct Link {
     var from: [String]
@@ -149,7 +149,7 @@ struct GraphShape {
   }
 }
 
-/// Of nodes or relationships of one kind: how many there are, and what they have.
+/// Counts the entities of one kind, and the occurrences and types of their properties.
 private struct PropertyTally {
   private(set) var count = 0
   private var known: [String: (types: Set<String>, count: Int)] = [:]
@@ -173,7 +173,7 @@ private struct PropertyTally {
     }
   }
 
-  /// Each property: its name, its types, whether all have it.
+  /// One row per property: its name, its types and whether every entity has it.
   var rows: [[GraphValue]] {
     guard !known.isEmpty else { return [[.null, .null, .boolean(false)]] }
     return known.sorted { $0.key < $1.key }.map { name, of in

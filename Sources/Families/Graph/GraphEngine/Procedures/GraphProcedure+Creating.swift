@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// APOC's procedures that make and change what is computed: labels, types and names of properties.
+/// APOC procedures that create and update entities with computed labels, types and property keys.
 extension GraphProcedure {
   private static func labels(_ value: GraphValue) throws(EngineError) -> [String] {
     switch value {
@@ -9,7 +9,7 @@ extension GraphProcedure {
     }
   }
 
-  /// One entity, or a list of them.
+  /// Accepts a single entity or a list of entities.
   private static func entities(_ value: GraphValue) throws(EngineError) -> [GraphValue] {
     switch value {
     case .node, .relationship: [value]
@@ -17,7 +17,7 @@ extension GraphProcedure {
     }
   }
 
-  /// A procedure that changes entities and gives them back.
+  /// Builds a procedure that updates each given entity and returns it.
   private static func changing(
     _ name: String, _ summary: String, _ parameters: [Parameter], _ column: (String, ValueType),
     _ change:
@@ -150,7 +150,7 @@ extension GraphProcedure {
         properties: properties.isNull ? [] : try QueryCompiler.properties(of: properties, frame)))
   }
 
-  // MERGE with computed names is a MERGE whose text is made.
+  // MERGE with computed names is implemented by generating the text of a MERGE query.
 
   private static func map(_ value: GraphValue, as parameter: String) throws(EngineError) -> String {
     guard case .map(let map) = value else {

@@ -1,11 +1,11 @@
 import DataFormats
 import EngineAPI
 
-/// Procedures over files that the shell has opened, and texts that are one.
+/// Procedures that import and export data, using files opened by the shell or inline text.
 extension GraphProcedure {
   private static func json(_ content: [UInt8]) throws(EngineError) -> [JSON] {
     do throws(JSON.SyntaxError) { return [try JSON(parsing: content)] } catch {}
-    // A value a line.
+    // Fall back to JSON Lines: one value per line.
     var values: [JSON] = []
     for line in content.split(separator: 0x0A) where !line.allSatisfy(ASCII.isSpace) {
       do throws(JSON.SyntaxError) { values.append(try JSON(parsing: Array(line))) } catch {
@@ -15,7 +15,7 @@ extension GraphProcedure {
     return values
   }
 
-  /// `$.items[*].name`, `$[0]`
+  /// Evaluates a JSON path such as `$.items[*].name` or `$[0]`.
   private static func select(_ path: String, from values: [JSON]) throws(EngineError) -> [JSON] {
     var values = values
     var rest = Substring(path)
@@ -103,7 +103,7 @@ extension GraphProcedure {
       ]
     }
 
-  // In.
+  // Import procedures.
 
   /// The options that all loading procedures have.
   private static func readSource(_ options: Options) throws(EngineError) {
@@ -231,7 +231,8 @@ extension GraphProcedure {
     ]
   }
 
-  /// Lines of two names, and maybe a weight; those that begin with `#` or `%` say something else.
+  /// Imports an edge list: two names and an optional weight per line. Lines that start with `#` or
+  /// `%` are comments.
   private static let importEdges = GraphProcedure(
     name: "db.import.edges", summary: "a relationship for each line of an edge list",
     parameters: [.text("file"), .text("label"), .text("type")], columns: importColumns,
@@ -272,7 +273,7 @@ extension GraphProcedure {
     ])
   }
 
-  // Out.
+  // Export procedures.
 
   /// - Returns: the parameters of the exported query.
   private static func readExport(_ options: Options) throws(EngineError) -> GraphMap {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What full-text and vector indexes are asked by.
+/// Procedures that query full-text and vector indexes.
 extension GraphProcedure {
   private static func index(
     _ name: GraphValue, _ kind: IndexDefinition.Kind, isForRelationships: Bool, _ store: GraphStore
@@ -25,7 +25,7 @@ extension GraphProcedure {
       ? .relationship(RelationshipID(number: number)) : .node(NodeID(number: number))
   }
 
-  // Words.
+  // Full-text search.
 
   private static func words(_ isForRelationships: Bool) -> GraphProcedure {
     GraphProcedure(
@@ -58,7 +58,7 @@ extension GraphProcedure {
     }
   }
 
-  // Vectors.
+  // Vector search.
 
   private static func vectors(_ isForRelationships: Bool) -> GraphProcedure {
     GraphProcedure(
@@ -133,9 +133,9 @@ extension GraphProcedure {
   ]
 }
 
-/// Lists of numbers as points in a space.
+/// Vector conversion and similarity measures.
 enum Vectors {
-  /// - Returns: nil for null.
+  /// Converts a list to a vector of finite numbers; nil for null.
   static func numbers(_ value: GraphValue) throws(EngineError) -> [Double]? {
     guard let values = try Lists.values(of: value) else { return nil }
     return try values.map { (value) throws(EngineError) in
@@ -147,7 +147,7 @@ enum Vectors {
     }
   }
 
-  /// From 0 to 1, as Neo4j has it; nil where the directions of the vectors can't be compared.
+  /// Similarity normalized to 0...1, as in Neo4j; nil for the cosine of a zero vector.
   static func similarity(_ a: [Double], _ b: [Double], isEuclidean: Bool) -> Double? {
     if isEuclidean {
       return 1 / (1 + zip(a, b).reduce(0) { $0 + ($1.0 - $1.1) * ($1.0 - $1.1) })

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// APOC's procedures that change how a graph is built.
+/// APOC's graph refactoring procedures.
 ///
-/// A relationship keeps its type and its ends for life. Where one of them changes, another one
-/// takes its place, with a number of its own.
+/// A relationship's type and endpoints are immutable. Changing one of them replaces the
+/// relationship with a new one that has a new ID.
 extension GraphProcedure {
   static func nodes(in value: GraphValue) throws(EngineError) -> [NodeID] {
     let values = if case .node = value { [value] } else { try Lists.values(of: value) ?? [] }
@@ -17,7 +17,7 @@ extension GraphProcedure {
     return nodes.numbers.map(NodeID.init)
   }
 
-  /// The nodes that one value or a list names, each by itself or by its ID.
+  /// Resolves a value or a list of values to nodes. Each may be a node or a node ID.
   static func nodes(namedBy value: GraphValue) throws(EngineError) -> [NodeID] {
     let values = if case .list(let values) = value { values } else { [value] }
     return try values.filter { !$0.isNull }.map { (value) throws(EngineError) in
@@ -43,8 +43,8 @@ extension GraphProcedure {
     return found.numbers.map(RelationshipID.init)
   }
 
-  /// Puts a relationship into the place of another.
-  /// - Parameters: what stays as it is, is nil.
+  /// Replaces a relationship with a copy that has a different type or endpoints. A nil argument
+  /// keeps the original value.
   static func replace(
     _ id: RelationshipID, type: String? = nil, from start: NodeID? = nil, to end: NodeID? = nil,
     _ frame: Frame
@@ -59,7 +59,7 @@ extension GraphProcedure {
     return new
   }
 
-  // Merging.
+  // Merging nodes and relationships.
 
   private static let mergeNodes = GraphProcedure(
     name: "apoc.refactor.mergeNodes",
@@ -110,7 +110,7 @@ extension GraphProcedure {
     _ = try emit([.node(target)])
   }
 
-  /// Makes one of all relationships that have the same type and the same ends.
+  /// Merges the node's relationships that have the same type and endpoints.
   private static func mergeLinks(
     of node: NodeID, except kept: Set<UInt32>, keepsLoops: Bool, _ merge: PropertyMerge,
     _ frame: Frame
@@ -141,7 +141,7 @@ extension GraphProcedure {
     }
   }
 
-  /// The first of some relationships gets the properties of all; the others go.
+  /// Merges the properties of all relationships into the first one, and deletes the others.
   private static func merge(_ ids: [RelationshipID], _ merge: PropertyMerge, _ frame: Frame)
     throws(EngineError) -> RelationshipID?
   {
@@ -170,7 +170,7 @@ extension GraphProcedure {
     _ = try emit([.relationship(first)])
   }
 
-  // One relationship.
+  // Changing a single relationship.
 
   private static func changing(
     _ name: String, _ summary: String, _ parameters: [Parameter],

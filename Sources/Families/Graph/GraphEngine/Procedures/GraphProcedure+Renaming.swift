@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// APOC's procedures that give labels, types and properties other names.
+/// APOC procedures that rename labels, relationship types and properties.
 extension GraphProcedure {
   private static let tallyColumns: [(name: String, type: ValueType)] = [
     ("batches", .integer), ("total", .integer), ("timeTaken", .integer),
@@ -9,8 +9,8 @@ extension GraphProcedure {
   ]
 
   /// - Parameters:
-  ///   - rename: gives an entity the new name; false if it has not the old one.
-  ///   - all: what is looked at where the call names no entities.
+  ///   - rename: renames one entity, and returns false if it does not have the old name.
+  ///   - all: the entities to process if the call specifies none.
   private static func renaming(
     _ name: String, _ summary: String, _ all: @escaping @Sendable (GraphStore) -> [GraphValue],
     _ rename:
@@ -53,7 +53,7 @@ extension GraphProcedure {
     store.relationshipNumbers.map { .relationship(RelationshipID(number: UInt32($0))) }
   }
 
-  /// A property keeps its value, and its place is the last.
+  /// Renames a property, which keeps its value and moves to the end of the property list.
   @Sendable private static func renameProperty(
     _ entity: GraphValue, _ old: String, _ new: String, _ frame: Frame
   ) throws(EngineError) -> Bool {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// APOC's procedures that make nodes of relationships and of properties, and the other way round.
+/// APOC procedures that convert relationships and properties to nodes, and back.
 extension GraphProcedure {
   private static let outputColumns: [(name: String, type: ValueType)] = [
     ("input", .integer), ("output", .node), ("error", .text),
@@ -60,7 +60,7 @@ extension GraphProcedure {
     }
   }
 
-  /// The other way round: of a node between two others.
+  /// The inverse of `extractNode`: replaces a node between two others with a relationship.
   static let collapseNode = GraphProcedure(
     name: "apoc.refactor.collapseNode",
     summary: "collapses a node between two others into a relationship",
@@ -98,7 +98,7 @@ extension GraphProcedure {
     }
   }
 
-  /// Nodes with the same value get a common neighbour that has it.
+  /// Links nodes with the same property value to a shared category node that holds the value.
   static let categorize = GraphProcedure(
     name: "apoc.refactor.categorize",
     summary: "creates a category node for each value of a property",

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// APOC's procedures that run queries: under conditions, and in batches.
+/// APOC procedures that run queries conditionally or in batches.
 extension GraphProcedure {
   /// - Parameter choose: picks the query. The last argument holds its parameters.
   private static func running(

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// APOC's nodes and relationships that are in no graph: for answers that show what is not stored.
+/// APOC's virtual nodes and relationships, which appear in results but are not stored.
 extension GraphProcedure {
   fileprivate static func node(_ labels: GraphValue, _ map: GraphValue, _ frame: Frame)
     throws(EngineError) -> GraphValue
@@ -32,7 +32,7 @@ extension GraphProcedure {
           type: ValueText.plain(arguments[1]), start: start, end: end, properties: properties)))
   }
 
-  /// `{_labels: ['Person'], name: 'Ann'}`
+  /// Builds a virtual node from a map such as `{_labels: ['Person'], name: 'Ann'}`.
   private static func described(_ value: GraphValue, _ frame: Frame) throws(EngineError)
     -> GraphValue
   {

@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// A procedure that CALL runs: values in, rows out.
+/// A procedure invoked by CALL. It takes argument values and produces rows.
 struct GraphProcedure: Sendable {
   typealias Emit = ([GraphValue]) throws(EngineError) -> Bool
   typealias Column = (name: String, type: ValueType)
 
   var name: String
-  /// One line.
+  /// A one-line description.
   var summary: String
   var parameters: [Parameter] = []
   var columns: [Column]
@@ -16,7 +16,7 @@ struct GraphProcedure: Sendable {
   /// Gets one argument for each parameter, as ``arguments(from:)`` returns them.
   var run: @Sendable ([GraphValue], Frame, Emit) throws(EngineError) -> Void
 
-  /// Every procedure, by its name.
+  /// All procedures, keyed by name.
   static let all: [String: GraphProcedure] = {
     let lists = [
       catalogProcedures, metadataProcedures, indexProcedures, algorithmProcedures,
@@ -28,7 +28,7 @@ struct GraphProcedure: Sendable {
 
   var requiredCount: Int { parameters.lastIndex { $0.defaultValue == nil }.map { $0 + 1 } ?? 0 }
 
-  /// Checks the types of the arguments, and puts defaults in place of omitted and null ones.
+  /// Checks the argument types and substitutes defaults for omitted and null arguments.
   func arguments(from given: [GraphValue]) throws(EngineError) -> [GraphValue] {
     try parameters.enumerated().map { (index, parameter) throws(EngineError) in
       let value = index < given.count ? given[index] : .null
@@ -88,6 +88,6 @@ extension GraphProcedure {
 }
 
 extension ValueType {
-  /// The type as signatures write it.
+  /// The type's name as shown in signatures.
   var signatureName: String { self == .temporal ? "ANY" : name.uppercased() }
 }

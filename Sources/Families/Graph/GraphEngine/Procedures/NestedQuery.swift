@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// A query within a query: what a procedure was given as text. It is part of the same transaction.
+/// A query passed to a procedure as a string. It runs in the caller's transaction.
 struct NestedQuery {
   private let query: CompiledQuery
   private let slotCount: Int
 
   var columns: [String] { query.columns?.map(\.name) ?? [] }
 
-  /// - Parameter mayWrite: false where the procedure promises to change nothing.
+  /// - Parameter mayWrite: false for a read-only procedure.
   init(_ text: GraphValue, mayWrite: Bool, _ context: QueryContext) throws(EngineError) {
     guard case .text(let source) = text else {
       throw .type("A query must be a String, not \(text.typeNameWithArticle)")
@@ -23,7 +23,7 @@ struct NestedQuery {
       self.query = try compiler.query(query)
       slotCount = compiler.slotCount
     } catch {
-      // Its places are none in the statement that the user sees.
+      // Drop the span: it refers to the nested query, not to the user's statement.
       var error = error
       error.span = nil
       error.detail = "In the query \(Excerpt.line(of: source[...], lengthMax: 60))"
@@ -42,7 +42,7 @@ struct NestedQuery {
     return items.isEmpty ? "" : "WITH \(items.joined(separator: ", ")) "
   }
 
-  /// All rows that it returns.
+  /// Runs the query and returns all rows.
   func rows(_ parameters: GraphMap, _ context: QueryContext) throws(EngineError) -> [[GraphValue]] {
     let inner = context.nested(parameters)
     let slots = query.columns?.map(\.slot) ?? []
@@ -65,7 +65,7 @@ struct NestedQuery {
     return rows
   }
 
-  /// The same, each row as a map.
+  /// Runs the query and returns each row as a map.
   func maps(_ parameters: GraphMap, _ context: QueryContext) throws(EngineError) -> [GraphValue] {
     let names = columns
     return try rows(parameters, context).map { row in
@@ -75,7 +75,7 @@ struct NestedQuery {
 }
 
 extension GraphMap {
-  /// A parameter that should be a map; nothing else has entries.
+  /// Unwraps a map value. Any other value gives an empty map.
   init(_ value: GraphValue?) {
     if case .map(let map)? = value { self = map } else { self.init() }
   }

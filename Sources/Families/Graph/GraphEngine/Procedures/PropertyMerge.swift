@@ -1,17 +1,17 @@
 import EngineAPI
 
-/// How APOC puts the properties of several entities together, name by name.
+/// APOC's rules for merging the properties of several entities, chosen per property key.
 ///
 ///     {properties: {name: 'discard', `addr.*`: 'overwrite', `.*`: 'combine'}}
 ///
 /// **Source:** APOC's documentation, "Merge nodes".
 struct PropertyMerge {
   enum Way: String {
-    /// The first value stays.
+    /// Keep the first value.
     case discard
-    /// The last one stays.
+    /// Keep the last value.
     case overwrite, override
-    /// All stay, in a list.
+    /// Keep all values in a list.
     case combine
   }
 
@@ -50,7 +50,7 @@ struct PropertyMerge {
     return fallback
   }
 
-  /// The properties of several entities as those of one, by the order in which they come.
+  /// Merges the property lists of several entities, in the given order.
   func merged(_ lists: [[Property]], usually usual: Way, _ store: GraphStore) throws(EngineError)
     -> [Property]
   {
@@ -69,7 +69,8 @@ struct PropertyMerge {
     return merged
   }
 
-  /// Each value once; those of different kinds become texts, as a list has one kind.
+  /// Combines the distinct values. Mixed types become strings, as a stored list must be
+  /// homogeneous.
   private func combined(_ first: GraphValue, _ second: GraphValue) -> GraphValue {
     var values: [GraphValue] = []
     for value in [first, second] {

@@ -11,7 +11,7 @@ import EngineAPI
 package final class GraphReplica {
   let database: GraphDatabase
   let state = ReplicationState()
-  /// The sessions that have not yet been told that ``abortWriter()`` ended their transaction.
+  /// Sessions not yet notified that ``abortWriter()`` rolled back their transaction.
   var abortedSessions: [ObjectIdentifier] = []
 
   package init(_ environment: Environment) throws(EngineError) {

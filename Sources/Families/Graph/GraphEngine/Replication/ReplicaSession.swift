@@ -2,14 +2,14 @@ import EngineAPI
 
 /// A client's session on one ``GraphReplica``. It prepares commits instead of logging them.
 package final class ReplicaSession {
-  /// What a statement needs next.
+  /// The outcome of one attempt to run a statement.
   package enum Step {
     /// The result can be sent once the commit, if there is one, has been replicated. A failed
     /// statement has a commit if some of its batches succeeded.
     case finished(Result<Outcome, EngineError>, GraphCommit?)
-    /// It must run again after this session's transaction has ended.
+    /// The statement must be retried after the named session's transaction ends.
     case needsWriteLock(heldBy: String)
-    /// It must run again with the status of all servers.
+    /// The statement must be retried with the status of all servers.
     case needsServers
   }
 

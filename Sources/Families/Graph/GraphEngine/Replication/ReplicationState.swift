@@ -1,17 +1,17 @@
 import EngineAPI
 
-/// What a ``GraphDatabase`` knows about its cluster, and the commits that it has prepared for it.
+/// A ``GraphDatabase``'s cluster state, and the commits that it has prepared for replication.
 final class ReplicationState {
   /// The error for writes; nil on the leader.
   var writeRefusal: EngineError?
   /// The session whose commit is being replicated. Other writers wait until its outcome is known.
   var committer: String?
-  /// What the servers reported for the running statement; nil if they have not been asked.
+  /// The server statuses for the running statement; nil if they have not been requested.
   var servers: [ServerStatus]?
   private var record: [UInt8] = []
   private var transactionCount = 0
-  /// Their changes stay in the graph until the statement ends, because with IN TRANSACTIONS each
-  /// batch must see the earlier ones.
+  /// Prepared transactions. Their changes stay in the graph until the statement ends, because with
+  /// IN TRANSACTIONS each batch must see the earlier ones.
   private var prepared: [GraphTransaction] = []
 
   func prepare(_ transaction: GraphTransaction) {

@@ -30,7 +30,7 @@ struct FullTextAnalyzer: Sendable {
         : words(language.rawValue, summary, language)
     }
 
-  /// As Lucene's `EnglishAnalyzer`, which Neo4j uses.
+  /// Matches Lucene's `EnglishAnalyzer`, which Neo4j uses.
   @Sendable
   private static func english() -> ([UInt8]) -> [Term] {
     let words = TextAnalyzer(language: nil)

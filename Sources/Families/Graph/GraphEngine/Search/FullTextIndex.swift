@@ -1,26 +1,27 @@
 import EngineAPI
 
-/// The words of some properties, each with the entities that have it: what a full-text index is.
+/// A full-text index: an inverted index from the terms of some properties to the entities that
+/// contain them.
 ///
 ///     title:  "harbor" ─► node 0 at 1 │ node 7 at 0, 4
 ///     text:   "ship"   ─► node 0 at 1
 ///
 /// **Source:** Robertson, Zaragoza, "The Probabilistic Relevance Framework: BM25 and Beyond", 2009,
-/// with the idf of Lucene. **Differs from Lucene:** lengths are exact, not rounded to a byte.
+/// with Lucene's IDF. **Differs from Lucene:** lengths are exact, not rounded to a byte.
 struct FullTextIndex {
   struct Posting: Numbered {
     var number: UInt32
     var positions: [Int]
   }
 
-  /// A property of those that the index is about.
+  /// The postings and length statistics of one indexed property.
   struct Field {
     fileprivate(set) var postings: [[UInt8]: NumberList<Posting>] = [:]
-    /// How many words each entity has there.
+    /// Each entity's field length, in terms.
     fileprivate(set) var lengths: [UInt32: Int] = [:]
     fileprivate(set) var wordCount = 0
 
-    /// Words that a test holds for, in order.
+    /// The terms that satisfy a predicate, in byte order.
     func words(where holds: ([UInt8]) -> Bool) -> [[UInt8]] {
       postings.keys.filter(holds).sorted { $0.lexicographicallyPrecedes($1) }
     }
@@ -48,7 +49,7 @@ struct FullTextIndex {
       }
     var terms: [FullTextAnalyzer.Term] = []
     for text in texts {
-      // Values of a list are no neighbours.
+      // Leave a position gap so that a phrase cannot match across list elements.
       let start = terms.last.map { $0.position + 100 } ?? 0
       terms += analyze(text).map { ($0.bytes, $0.position + start) }
     }
@@ -108,7 +109,7 @@ struct FullTextIndex {
 }
 
 extension GraphStore {
-  /// The words of a full-text index.
+  /// The inverted index of a full-text index, built on first use.
   func words(of place: Int) -> FullTextIndex {
     if let known = indexes[place].words { return known }
     let definition = indexes[place].definition

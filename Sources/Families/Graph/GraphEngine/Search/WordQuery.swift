@@ -1,15 +1,15 @@
 import EngineAPI
 import TextAnalysis
 
-/// What a full-text index is asked for, in Lucene's words: `title:harbor AND "every ship"~2 -war*`.
+/// A full-text query in Lucene syntax: `title:harbor AND "every ship"~2 -war*`.
 indirect enum WordQuery {
   enum Need { case should, must, mustNot }
 
   case everything
-  /// A word that is still to be analyzed.
+  /// A term that has not been analyzed yet.
   case word([UInt8])
   case phrase([UInt8], slop: Int)
-  /// With `*` and `?` in it.
+  /// A wildcard pattern with `*` and `?`.
   case pattern([UInt8])
   case similar([UInt8], distance: Int)
   case range(from: [UInt8]?, to: [UInt8]?, isInclusive: Bool)
@@ -17,7 +17,7 @@ indirect enum WordQuery {
   case boosted(WordQuery, Double)
   case several([(need: Need, query: WordQuery)])
 
-  /// Entities with their scores.
+  /// The scores of the matching entities.
   func scores(in index: FullTextIndex, _ names: [String], _ fields: [Int]? = nil) -> [UInt32: Float]
   {
     let fields = fields ?? Array(names.indices)
@@ -92,7 +92,7 @@ indirect enum WordQuery {
     }
   }
 
-  /// Where the words of a phrase follow each other.
+  /// The entities that contain a phrase, each with its number of occurrences.
   private static func places(of text: [UInt8], _ slop: Int, in index: FullTextIndex, _ field: Int)
     -> [(entity: UInt32, count: Int)]
   {
@@ -115,7 +115,8 @@ indirect enum WordQuery {
     }
   }
 
-  /// `*` is any text, `?` one byte. Without recursion: a star that fails is tried one byte further.
+  /// Wildcard matching: `*` matches any bytes and `?` one byte. On a mismatch it backtracks to the
+  /// last `*` and retries one byte further, without recursion.
   private static func matches(_ word: ArraySlice<UInt8>, _ pattern: ArraySlice<UInt8>) -> Bool {
     var (place, next) = (word.startIndex, pattern.startIndex)
     var star: (place: Int, next: Int)?

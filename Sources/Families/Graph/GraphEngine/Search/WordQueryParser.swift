@@ -1,7 +1,7 @@
 import EngineAPI
 import TextAnalysis
 
-/// Reads the language of Lucene's classic query parser.
+/// Parses the syntax of Lucene's classic query parser.
 struct WordQueryParser {
   private let text: [UInt8]
   private var offset = 0
@@ -40,7 +40,7 @@ struct WordQueryParser {
     while offset < text.count, ASCII.isSpace(text[offset]) { offset += 1 }
   }
 
-  /// `AND`, `OR`, `NOT`: words only where blanks or brackets are around them.
+  /// Consumes the operator `AND`, `OR` or `NOT`, but only as a whole word.
   private mutating func takeWord(_ word: StaticString) -> Bool {
     let end = offset + word.utf8CodeUnitCount
     guard isAt(word), end >= text.count || !ASCII.isWord(text[end]) else { return false }
@@ -105,7 +105,7 @@ struct WordQueryParser {
     return try word()
   }
 
-  /// The next byte; a backslash hides what it means.
+  /// Consumes the next byte, handling a backslash escape.
   private mutating func letter() -> UInt8 {
     if text[offset] == UInt8(ascii: "\\"), offset + 1 < text.count { offset += 1 }
     offset += 1
@@ -131,7 +131,7 @@ struct WordQueryParser {
     return hasPattern ? .pattern(lower) : .word(word)
   }
 
-  /// `[a TO c]`, `{a TO c}`
+  /// Parses a range: `[a TO c]` is inclusive, `{a TO c}` exclusive.
   private mutating func range() throws(EngineError) -> WordQuery {
     let isInclusive = isAt("[")
     offset += 1

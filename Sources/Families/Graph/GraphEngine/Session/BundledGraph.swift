@@ -1,8 +1,8 @@
-/// Small graphs that come along, for `:play`.
+/// Small sample graphs that `:play` loads.
 enum BundledGraph: String, CaseIterable {
   case movies
 
-  /// One statement, with a `;` or without.
+  /// The single statement that creates the graph. The trailing `;` is optional.
   var statement: String {
     switch self {
     case .movies:

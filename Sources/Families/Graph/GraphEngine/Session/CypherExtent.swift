@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Where a statement ends: at its `;`, outside of texts, names and comments. What begins with a
-/// colon ends with its line, as in cypher-shell.
+/// Finds the end of a statement: the first `;` outside strings, quoted names and comments. As in
+/// cypher-shell, a command that starts with a colon ends at the end of its line.
 enum CypherExtent {
   static func find(in text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent {
     var index = 0
@@ -11,7 +11,7 @@ enum CypherExtent {
       if ASCII.isSpace(byte) {
         index += 1
       } else if isBlank, byte == UInt8(ascii: ":") {
-        // `:auto` stands before a statement, and means nothing here.
+        // `:auto` is a statement prefix, not a command, and has no effect in Loupe.
         if isAt(":param", text, index) { return parameterCommand(in: text, from: index, isAtEnd) }
         guard isAt(":auto", text, index), ASCII.isSpace(text[index + 5]) else {
           return .line(of: text, isAtEnd)
@@ -31,7 +31,7 @@ enum CypherExtent {
     return isAtEnd ? .statement(byteCount: text.count) : .incomplete
   }
 
-  /// `:param` ends with the first line at whose end no bracket or quote is open.
+  /// `:param` ends at the first line break with no bracket or quote open.
   private static func parameterCommand(in text: Span<UInt8>, from start: Int, _ isAtEnd: Bool)
     -> StatementExtent
   {
@@ -45,7 +45,7 @@ enum CypherExtent {
     return isAtEnd ? .statement(byteCount: text.count) : .incomplete
   }
 
-  /// Whether a command and at least one more byte start here.
+  /// Whether `word` occurs at `start` and is followed by at least one more byte.
   private static func isAt(_ word: StaticString, _ text: Span<UInt8>, _ start: Int) -> Bool {
     guard start + word.utf8CodeUnitCount < text.count else { return false }
     for offset in 1..<word.utf8CodeUnitCount

@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// What came of a query: rows as text, and what has changed.
+/// The result of a query: its rows as text and its update counters.
 struct GraphAnswer {
   private let columns: [Column]?
   private let batch: RowBatch
   let counts: GraphTransaction.Counts
-  /// The rows in place of `batch`, for a driver.
+  /// The rows encoded as PackStream for a driver, used instead of `batch`.
   let packedRows: [UInt8]
   let notices: [String]
-  /// Nodes, relationships and paths among the values, for a drawing.
+  /// The nodes, relationships and paths in the result, for graph visualization.
   private let entities: [GraphValue]
   private let store: GraphStore
 
@@ -41,22 +41,23 @@ struct GraphAnswer {
   }
 }
 
-/// The rows of an answer while they come.
+/// Collects and formats result rows as the query produces them.
 final class AnswerRows {
-  /// More than this can't be seen at once.
+  /// The maximum number of entities kept for graph visualization.
   private static let entityCountMax = 500
 
   private let slots: [Int]
   private let hasColumns: Bool
   private var writer: ValueWriter
-  /// An estimate for the rows so far, and up to where memory was found to be free.
+  /// The estimated size of the rows so far. `admittedSizeBytes` is the size already checked against
+  /// the memory budget.
   private var sizeBytes = 0
   private var admittedSizeBytes = 0
-  /// Set for a driver, which gets values and no texts.
+  /// Set for a driver, which receives typed values instead of text.
   var packer: PackStreamWriter?
   private(set) var batch: RowBatch
   private(set) var kinds: [Column.Kind?]
-  /// Nodes, relationships and paths, for a drawing.
+  /// Nodes, relationships and paths, for graph visualization.
   private(set) var entities: [GraphValue] = []
 
   init(of query: CompiledQuery, _ store: GraphStore) {
@@ -106,7 +107,7 @@ final class AnswerRows {
 
   private func pack(_ frame: Frame) throws(EngineError) -> Bool {
     guard var writer = packer else { return true }
-    // Nobody else holds the bytes while they grow.
+    // Drop the other reference to the buffer so that appending does not copy it.
     packer = nil
     let sizeBefore = writer.bytes.count
     let start = writer.begin()
@@ -129,7 +130,7 @@ final class AnswerRows {
     entities = []
   }
 
-  /// A column is one of numbers if all its values are.
+  /// A column is numeric or Boolean only if all its values are.
   static func kind(of value: GraphValue, after kind: Column.Kind?) -> Column.Kind {
     let own: Column.Kind =
       switch value {
@@ -142,7 +143,7 @@ final class AnswerRows {
 }
 
 extension GraphTransaction.Counts {
-  /// As cypher-shell says it: `Added 2 nodes, Set 3 properties`.
+  /// The counters in cypher-shell's format: `Added 2 nodes, Set 3 properties`.
   var words: String {
     if self == Self() { return "" }
     return
@@ -156,7 +157,7 @@ extension GraphTransaction.Counts {
 }
 
 extension GraphValue {
-  /// A parameter as it comes from a program.
+  /// Converts a JSON query parameter supplied by a client.
   init(_ json: JSON) {
     switch json {
     case .null: self = .null

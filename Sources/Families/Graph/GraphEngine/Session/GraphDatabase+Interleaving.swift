@@ -1,20 +1,20 @@
 import EngineAPI
 import Storage
 
-/// A statement that is paused in a poll of its budget.
+/// A statement that is paused at one of its budget polls.
 struct PausedQuery {
   let session: GraphSession
   let access: QueryAccess
 }
 
-/// What a statement does, for the decision about what may run beside it.
+/// A statement's access mode, which determines what may run concurrently with it.
 enum QueryAccess {
   case reading
-  /// It also calls procedures without lasting effects, which may use the store's virtual graph.
+  /// The query also calls side-effect-free procedures, which may use the store's virtual graph.
   case calling
   case exclusive
 
-  /// Longer statements are not examined, because that is repeated while they wait.
+  /// Longer statements are not classified, because classification is repeated while they wait.
   static let textSizeBytesMax = 64 << 10
 
   /// - Parameter text: a query that does not write to the graph.
@@ -61,7 +61,7 @@ enum QueryAccess {
   }
 }
 
-/// What other sessions may do while a statement is paused.
+/// Decides which work other sessions may do while a statement is paused.
 ///
 /// | Paused | Others may |
 /// | --- | --- |
@@ -69,8 +69,9 @@ enum QueryAccess {
 /// | Any statement | Connect, begin and end transactions without changes, and run `RETURN 1` |
 /// | | List transactions, and terminate those that are paused or queued |
 ///
-/// Writes always wait, because a paused query holds pointers into the store. What a reader builds
-/// lazily (ordered indexes, adjacency lists) is safe: a subquery may build it during a scan, too.
+/// Writes always wait, because a paused query holds pointers into the store. Structures that a
+/// reader builds lazily (ordered indexes, adjacency lists) are safe: a subquery may build them
+/// during a scan, too.
 extension GraphDatabase: ResumingEngine {
   func attach(_ queue: StatementQueue) { statementQueue = queue }
 
@@ -91,7 +92,7 @@ extension GraphDatabase: ResumingEngine {
     }
   }
 
-  /// A queued statement needs the whole store, so every paused one is in its way.
+  /// A queued statement needs the whole store, so every paused statement blocks it.
   func blocks(_ paused: PausedStatement, _ queued: PendingWork) -> Bool { true }
 
   private static func controlsTransaction(_ text: [UInt8]) -> Bool {
@@ -102,7 +103,7 @@ extension GraphDatabase: ResumingEngine {
     guard let session = session as? GraphSession else { return {} }
     var access = QueryAccess.exclusive
     if let text = session.readingQuery {
-      // A compiled plan has state of its own while it runs.
+      // A compiled plan holds mutable state while it runs, so it cannot be shared.
       plans.remove(text)
       access = QueryAccess(readingQuery: text)
     }
@@ -190,7 +191,7 @@ extension GraphDatabase: ResumingEngine {
       && ["transaction", "transactions"].contains(words[1])
   }
 
-  /// Whether the end of a session's statement or transaction would cause no other work.
+  /// Whether a session's statement or transaction can be ended without triggering other work.
   private func isFree(_ session: GraphSession) -> Bool {
     guard replication == nil, !pausedQueries.contains(where: { $0.session === session }) else {
       return false
@@ -198,7 +199,8 @@ extension GraphDatabase: ResumingEngine {
     return writer !== session
   }
 
-  /// With a writer, each reader swaps its changes out of the store and back, which cannot overlap.
+  /// If there is a writer, each reader swaps the writer's changes out and back in, so readers
+  /// cannot overlap.
   private func admits(_ access: QueryAccess) -> Bool {
     writer == nil && access != .exclusive
       && pausedQueries.allSatisfy {
@@ -206,7 +208,8 @@ extension GraphDatabase: ResumingEngine {
       }
   }
 
-  /// `RETURN 1 AS n`, without functions, collections or parameters.
+  /// Whether a query returns only literals, like `RETURN 1 AS n`: no functions, collections or
+  /// parameters.
   private static func isConstant(_ text: [UInt8]) -> Bool {
     text.count <= 256 && QueryAccess.words(in: text).first == "return"
       && !text.contains { "([{$~".utf8.contains($0) }

@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// Neo4j in one process: a graph in memory, a log on the disk, and the sessions that use them.
+/// An in-process Neo4j: an in-memory graph, its on-disk log and its sessions.
 final class GraphDatabase {
   let environment: Environment
   let store = GraphStore()
@@ -9,23 +9,24 @@ final class GraphDatabase {
   var events = EventQueue()
   private(set) var changeCount: Int? = 0
   private var random: SeededRandom
-  /// The session whose open transaction has changed something: nobody else may write.
+  /// The session with uncommitted changes. No other session may write until its transaction ends.
   private(set) weak var writer: GraphSession?
-  /// Statements that wait for the writer, first come first served.
+  /// Statements waiting for the write lock, in FIFO order.
   private var waits: [Wait] = []
   /// The sessions with an open transaction, oldest first.
   private var openSessions: [WeakSession] = []
-  /// The sessions whose transactions the running TERMINATE has named.
+  /// The sessions whose transactions the running TERMINATE has targeted.
   private(set) var markedSessions: [GraphSession] = []
   let projections = Projections()
-  /// How the planner goes; set by tests.
+  /// Planner options, which tests override.
   var choices = PlannerChoices()
   let plans = PlanCache()
   var pausedQueries: [PausedQuery] = []
   var statementQueue = StatementQueue()
-  /// Set in the empty database that runs `SHOW TRANSACTIONS` beside a paused statement of this one.
+  /// Set in the scratch database that runs `SHOW TRANSACTIONS` while a statement of the monitored
+  /// database is paused.
   var monitored: GraphDatabase?
-  /// The node that a query changed or started from last. Views show it by default.
+  /// The node that a query most recently changed or started from. Views show it by default.
   var lastNode: NodeID?
   /// Nil unless this is one server's copy of a cluster's database.
   var replication: ReplicationState?
@@ -57,7 +58,7 @@ final class GraphDatabase {
     random = SeededRandom(seed: StableHash.hash("cypher", seed: seed))
   }
 
-  // Writing.
+  // The write lock and commits.
 
   /// - Returns: the name of the session to wait for; nil if this one may write now.
   func claim(for session: GraphSession) -> String? {
@@ -65,7 +66,7 @@ final class GraphDatabase {
     return replication?.committer
   }
 
-  /// Runs something that must not see what another session has changed and not committed.
+  /// Runs `body` with other sessions' uncommitted changes hidden.
   func asOthersSee<Result>(
     _ session: GraphSession, _ body: () throws(EngineError) -> Result
   ) throws(EngineError) -> Result {
@@ -75,7 +76,7 @@ final class GraphDatabase {
     return try transaction.aside(copyingWithin: environment.budget, body)
   }
 
-  /// A session has changed something, and goes on before it commits.
+  /// Gives the write lock to a session whose open transaction has made changes.
   func hold(for session: GraphSession) { writer = session }
 
   func release(_ session: GraphSession) {
@@ -96,7 +97,8 @@ final class GraphDatabase {
     waits.first { $0.session === session }?.startMilliseconds
   }
 
-  /// The rollback follows after the statement, during which the writer's changes are set aside.
+  /// The rollback is deferred until the statement ends, because the writer's changes are hidden
+  /// while it runs.
   func markForTermination(_ session: GraphSession) {
     if !markedSessions.contains(where: { $0 === session }) { markedSessions.append(session) }
   }
@@ -126,14 +128,14 @@ final class GraphDatabase {
 
   func isWaiting(_ session: GraphSession) -> Bool { waits.contains { $0.session === session } }
 
-  /// Runs what has waited for a writer that is done.
+  /// Resumes the statements that were waiting for the write lock.
   func resumeWaits() {
     while !statementQueue.resumesWaits, let session = unblockedSessions.first {
       _ = continueStatement(of: session)
     }
   }
 
-  /// Only the first one, because it may become the next writer.
+  /// Returns only the first waiter, because it may become the next writer.
   var unblockedSessions: [any Session] { writer == nil ? waits.prefix(1).map(\.session) : [] }
 
   func continueStatement(of session: any Session) -> EngineError? {
@@ -166,7 +168,7 @@ final class GraphDatabase {
   }
 
   /// Makes the changes of a transaction durable.
-  /// - Throws: `device` if the disk refuses; then nothing of it is on the disk.
+  /// - Throws: `device` if the write fails, in which case none of the changes are on disk.
   func commit(_ transaction: GraphTransaction) throws(EngineError) {
     try transaction.checkRecordSize(environment.budget)
     guard transaction.hasChanges else { return }
@@ -189,10 +191,11 @@ final class GraphDatabase {
     changeCount = (changeCount ?? 0) + 1
   }
 
-  /// Between transactions only: a snapshot holds what is committed.
+  /// Checkpoints if the log needs it. This runs only between transactions, because a snapshot must
+  /// contain only committed data.
   func shortenLog() {
     guard writer == nil, pausedQueries.isEmpty, log.needsCheckpoint else { return }
-    // If the disk has no room now, the log grows on, and the next commit tries again.
+    // If the disk is full, the log keeps growing and the next commit retries the checkpoint.
     do throws(StorageError) { try log.checkpoint() } catch {}
   }
 

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What a person sees while typing Cypher: colours, what could stand here, the rest of the syntax.
+/// Prompt support for Cypher: syntax highlighting, completions and syntax hints.
 extension GraphSession: Prompting {
   private static let candidateCountMax = 200
 
@@ -23,7 +23,7 @@ extension GraphSession: Prompting {
 
   func tokens(in text: String) -> [Token] {
     let bytes = Array(text.utf8)
-    // A text that is not closed yet has no tokens behind it.
+    // The lexer returns no tokens after an unterminated string.
     let found = CypherLexer.tokensSoFar(of: bytes)
     return found.compactMap { token in
       let range = token.start..<token.end
@@ -55,7 +55,8 @@ extension GraphSession: Prompting {
       isCut: found.count > Self.candidateCountMax)
   }
 
-  /// Behind a colon stand labels, or types where a bracket is open; behind a dot properties.
+  /// Completes labels after a colon, relationship types after a colon inside `[`, and property keys
+  /// after a dot.
   private func candidates(after text: ArraySlice<UInt8>) -> [CompletionList.Candidate] {
     let store = database.store
     func names(_ names: [String], _ summary: String) -> [CompletionList.Candidate] {

@@ -1,7 +1,7 @@
 import Compression
 import EngineAPI
 
-/// `\import`, `\export`, `\copy LOAD CSV …`, and files that queries read.
+/// Supports `\import`, `\export`, `\copy LOAD CSV …` and the files that queries read.
 extension GraphSession: ImportExportSupport {
   func filesRead(by statement: Span<UInt8>) -> [String] {
     guard FileFinder.mayRead(statement) else { return [] }
@@ -42,7 +42,7 @@ extension GraphSession: ImportExportSupport {
     return HeaderLoader(table) ?? NodeLoader(table)
   }
 
-  /// Graphs as files have them: GraphML, and lists of edges.
+  /// The statement that imports a GraphML file or an edge list; nil for other formats.
   func importStatement(file: String, into name: String?) throws(EngineError) -> String? {
     let quoted = ValueText.text(of: .text(file))
     switch Codec.uncompressedName(file).split(separator: ".").last?.lowercased() {
@@ -60,7 +60,7 @@ extension GraphSession: ImportExportSupport {
     return ":export \(form.rawValue) \(text)"
   }
 
-  /// What a query finds, or all nodes of a label with what is between them, or `*` for all.
+  /// Exports a query's result, the subgraph of the nodes with a label, or the whole graph for `*`.
   func export(_ text: String, as form: GraphWriter.Form) throws(EngineError) -> Outcome {
     let store = database.store
     let content = try database.asOthersSee(self) { () throws(EngineError) in
@@ -90,7 +90,7 @@ extension GraphSession: ImportExportSupport {
     return .value(.bytes(content))
   }
 
-  /// The nodes of a label, or the rows of a query.
+  /// The rows to export: the nodes with a label, or a query's result.
   func exported(_ text: String) throws(EngineError) -> ExportedRows? {
     guard let scan = database.store.scan(of: text) else { return .statement(text) }
     let store = database.store

@@ -5,16 +5,16 @@ final class GraphSession: Session {
   let name: String
   let database: GraphDatabase
   var parameters = GraphMap()
-  /// Open from `:begin` on.
+  /// The explicit transaction opened by `:begin`, if any.
   private(set) var transaction: GraphTransaction?
   /// The files attached to the running statement.
   private var files = StatementFiles()
-  /// What the steps of the last profiled query did.
+  /// Per-operator statistics of the last profiled query.
   private var work: [StepWork] = []
   private var scans: [ScanProgress] = []
   /// The result format that a driver requested; nil at the prompt.
   var packedForm: PackStreamWriter.Form?
-  /// A driver has said that it only reads.
+  /// Whether the driver requested read-only access.
   var isReadOnly = false
   /// Set by `:access-mode read`.
   var isInReadMode = false
@@ -22,13 +22,13 @@ final class GraphSession: Session {
   var bookmark = Bookmark(transactionID: 0)
   /// The schema changes of the open transaction. They take effect when it commits.
   private var schemaChanges: [GraphChange] = []
-  /// When the open transaction began, or else the last statement.
+  /// The start time of the open transaction, or else of the last statement.
   private(set) var startMilliseconds: Int64 = 0
-  /// What a driver has attached to the transaction.
+  /// The transaction metadata supplied by a driver.
   var metadata = GraphMap()
   /// When the timeout that a driver set for the open transaction expires.
   var deadlineMilliseconds: Int64?
-  /// The same for the last query outside a transaction.
+  /// When the timeout of the last auto-commit query expires.
   var queryDeadlineMilliseconds: Int64?
   /// The severities and categories of the notifications that a driver does not want.
   var hiddenNotifications: [String] = []
@@ -36,7 +36,7 @@ final class GraphSession: Session {
   var pendingError: EngineError?
   /// The text of the running query, if it does not write to the graph.
   private(set) var readingQuery: [UInt8]?
-  /// For `\why`.
+  /// The last statement, which `\why` explains.
   private(set) var last: LastStatement?
 
   init(name: String, _ database: GraphDatabase) {
@@ -44,7 +44,7 @@ final class GraphSession: Session {
     self.database = database
   }
 
-  // Statements.
+  // Running statements.
 
   func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent {
     CypherExtent.find(in: text, isAtEnd: isAtEnd)
@@ -58,13 +58,13 @@ final class GraphSession: Session {
     files = StatementFiles(takenFrom: &text)
     defer {
       if !database.isWaiting(self) { files = StatementFiles() }
-      // An error may have ended a transaction for which others wait.
+      // An error may have ended a transaction that other sessions are waiting for.
       database.resumeWaits()
     }
     return try run(text, given(parameters))
   }
 
-  /// The session's parameters, and those of one statement.
+  /// Merges a statement's parameters over the session's.
   func given(_ parameters: Parameters) -> GraphMap {
     var given = self.parameters
     switch parameters {
@@ -123,7 +123,7 @@ final class GraphSession: Session {
     }
   }
 
-  // Transactions.
+  // Explicit transactions.
 
   func begin() throws(EngineError) -> Outcome {
     guard transaction == nil else {
@@ -176,7 +176,7 @@ final class GraphSession: Session {
     database.shortenLog()
   }
 
-  // Queries.
+  // Running queries.
 
   private func run(
     _ query: Query, _ mode: GraphStatement.Mode, _ text: [UInt8], _ parameters: GraphMap
@@ -253,7 +253,7 @@ final class GraphSession: Session {
     return .blocked(waitsFor: writer)
   }
 
-  /// - Parameter random: nil for draws that shift all later ones.
+  /// - Parameter random: nil to split a generator off the database's, which changes later draws.
   func makeContext(
     _ parameters: GraphMap, _ transaction: GraphTransaction, random: SeededRandom? = nil
   ) -> QueryContext {
@@ -267,7 +267,7 @@ final class GraphSession: Session {
     return context
   }
 
-  /// Runs a query in the open transaction, or in one of its own.
+  /// Runs a query in the open transaction, or else in an auto-commit transaction.
   private func perform(_ plan: PlanCache.Plan, _ parameters: GraphMap) throws(EngineError)
     -> GraphAnswer
   {
@@ -301,14 +301,14 @@ final class GraphSession: Session {
       }
       return answer
     } catch {
-      // A transaction in which something failed is over, as in Neo4j.
+      // As in Neo4j, any error rolls back the whole transaction.
       transaction.rollBack()
       if !isOwn { end(transaction) }
       throw error
     }
   }
 
-  // The schema.
+  // Schema commands.
 
   var schema: Schema { Schema(database.store, with: schemaChanges) }
 
@@ -343,7 +343,7 @@ final class GraphSession: Session {
     return outcome(of: effect, plan: mode == .profile ? plan.with([]) : nil)
   }
 
-  // The frame.
+  // Session lifecycle.
 
   func cancelWait() {
     last?.isBlocked = false
@@ -369,7 +369,7 @@ final class GraphSession: Session {
 }
 
 extension GraphSession {
-  /// It is computed instead of counted, so that a replay gives the same IDs.
+  /// Derived from a hash instead of a counter, so that a replay gives the same IDs.
   var transactionID: String {
     let hash = StableHash.hash(name, seed: UInt64(truncatingIfNeeded: startMilliseconds))
     return "neo4j-transaction-\(hash % 100_000_000)"

@@ -9,7 +9,7 @@ struct SchemaChange {
   let name: String?
   let options: GraphValue?
 
-  /// What came of a statement.
+  /// The effect of a schema command.
   enum Effect {
     case none, indexAdded, indexRemoved, constraintAdded, constraintRemoved
 
@@ -23,7 +23,7 @@ struct SchemaChange {
       }
     }
 
-    /// What drivers count; nil if there is nothing to count.
+    /// The name of the counter reported to drivers; nil if nothing changed.
     var count: String? {
       switch self {
       case .none: nil
@@ -143,7 +143,7 @@ struct SchemaChange {
     return (indexes + [.constraint(constraint)], .constraintAdded)
   }
 
-  /// The conflicts that IF NOT EXISTS does not excuse.
+  /// Checks for the conflicts that are errors even with IF NOT EXISTS.
   private func checkConflicts(of constraint: ConstraintDefinition, _ index: IndexDefinition)
     throws(EngineError)
   {
@@ -202,7 +202,7 @@ extension IndexDefinition {
       && isForRelationships == other.isForRelationships
   }
 
-  /// `(:Book {title})`
+  /// The labels and keys as Neo4j prints them: `(:Book {title})`.
   fileprivate var schemaText: String {
     let text = ":\(labels.joined(separator: "|")) {\(keys.joined(separator: ", "))}"
     return isForRelationships ? "()-[\(text)]-()" : "(\(text))"

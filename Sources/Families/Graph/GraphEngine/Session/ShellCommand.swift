@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// cypher-shell's own words, which begin with a colon.
+/// A cypher-shell command. These commands start with a colon.
 enum ShellCommand {
   case begin, commit, rollBack
   case schema
@@ -15,11 +15,11 @@ enum ShellCommand {
   /// `:bookmark [BOOKMARK | none]`, which is Loupe's own.
   case bookmark(String)
   case play(String)
-  /// What `\export` asks for: a form, and a query or a label.
+  /// The request of `\export`: an output format, and a query or a label.
   case export(GraphWriter.Form, String)
   case help
 
-  /// - Returns: nil if the text is no such command.
+  /// - Returns: nil if the text is not a shell command.
   init?(_ text: [UInt8]) {
     guard text.first(where: { !ASCII.isSpace($0) }) == UInt8(ascii: ":") else { return nil }
     var line = Texts.trim(text, left: true, right: true).dropFirst()
@@ -158,7 +158,7 @@ extension GraphSession {
     return .tag("OK", notices: [])
   }
 
-  /// The value of an expression that needs no row.
+  /// Evaluates an expression that needs no input row.
   private func value(of text: [UInt8]) throws(EngineError) -> GraphValue {
     let meter = StackMeter(sizeBytes: database.environment.stackSizeBytes)
     var parser = try CypherParser(text, meter)

@@ -5,7 +5,7 @@ import Core
 /// A change in the middle of a long list would move many links. Such changes are postponed until
 /// the list is read, so that deleting or restoring the relationships of a hub takes linear time.
 final class AdjacencyColumn {
-  /// A change that moves at most so many links is made at once.
+  /// A change that moves at most this many links is applied immediately.
   private static var moveCountMax: Int { 64 }
 
   private struct PendingWork {
@@ -31,9 +31,9 @@ final class AdjacencyColumn {
     return Int(list.count) - (list.hasPendingWork ? pending[node]?.removed.count ?? 0 : 0)
   }
 
-  /// The links to search for a node's relationships. If the other node is known too, they are the
-  /// shorter of the two lists, which have the relationships in the same order.
-  /// - Returns: also the node that a link must name; nil for any.
+  /// The links to search for a node's relationships. If the other node is also bound, returns the
+  /// shorter of the two lists; both hold the relationships in the same order.
+  /// - Returns: the links, and the neighbor that a link must point to (nil for any).
   @inline(__always)
   func links(of node: UInt32, to target: UInt32?, reverse: AdjacencyColumn)
     -> (links: UnsafeBufferPointer<AdjacencyList.Link>, neighbor: UInt32?)

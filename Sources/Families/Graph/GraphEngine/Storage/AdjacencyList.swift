@@ -4,7 +4,7 @@
 ///
 ///     node 7 ─► [ rel 3, KNOWS, node 9 │ rel 8, LIKES, node 2 │ … ]
 struct AdjacencyList {
-  /// A relationship as one of its nodes sees it.
+  /// An adjacency entry: a relationship, its type and the node at its other end.
   struct Link {
     var relationship: UInt32
     var type: UInt32
@@ -15,9 +15,9 @@ struct AdjacencyList {
   private(set) var count: UInt32 = 0
   /// How many slots of the allocation precede `base`. Removals near the front vacate them.
   private var offset: UInt16 = 0
-  /// The allocation has 2 to the power of this many slots.
+  /// The base-2 logarithm of the allocation's slot count.
   private var capacityBits: UInt8 = 0
-  /// Its ``AdjacencyColumn`` has postponed removals or sorting.
+  /// Whether the owning ``AdjacencyColumn`` has deferred removals or sorting for this list.
   var hasPendingWork = false
 
   var links: UnsafeBufferPointer<Link> { UnsafeBufferPointer(start: base, count: Int(count)) }
@@ -30,7 +30,7 @@ struct AdjacencyList {
     count += 1
   }
 
-  /// Moves the links to an allocation with room for at least half as many again.
+  /// Moves the links to an allocation with at least 50% spare capacity.
   private mutating func reallocate(_ outgrown: inout OutgrownLinks) {
     let bits = max(1, Int.bitWidth - (Int(count) * 3 / 2).leadingZeroBitCount)
     let new = UnsafeMutablePointer<Link>.allocate(capacity: 1 << bits)

@@ -85,7 +85,7 @@ extension IndexDefinition {
     }
   }
 
-  /// The default comes first.
+  /// The valid index providers, with the default first.
   private var providers: [String] {
     switch kind {
     case .text, .vector: ["\(kind.rawValue)-2.0", "\(kind.rawValue)-1.0"]

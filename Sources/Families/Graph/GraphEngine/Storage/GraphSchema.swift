@@ -1,26 +1,26 @@
-/// An index: the entities of a label or type by the values of their properties.
+/// The definition of an index on properties of the entities with a label or type.
 struct IndexDefinition: Equatable, Sendable {
   enum Kind: String, Sendable { case range, text, point, fulltext, vector, lookup }
 
   var name: String
   var kind = Kind.range
-  /// Of relationships, by their type.
+  /// Whether it indexes relationships by type instead of nodes by label.
   var isForRelationships = false
-  /// Several labels in a full-text index only.
+  /// Only a full-text index may have more than one label.
   var labels: [String]
   var keys: [String]
-  /// The constraint that it belongs to.
+  /// The name of the constraint that owns this index, if any.
   var constraint: String?
-  /// `vector.dimensions` and its like, as they were given.
+  /// Index settings such as `vector.dimensions`, as specified.
   var options: [String: String] = [:]
 }
 
-/// A rule that every entity of a label or type keeps.
+/// A constraint that every entity with a label or type must satisfy.
 struct ConstraintDefinition: Equatable, Sendable {
   enum Kind: Equatable, Sendable {
     case isUnique
     case exists
-    /// Unique, and there.
+    /// A key constraint: the properties must exist and be unique.
     case isKey
     case hasType(String)
 
@@ -47,7 +47,7 @@ struct ConstraintDefinition: Equatable, Sendable {
     (isForRelationships ? "RELATIONSHIP_" : kind == .isUnique ? "" : "NODE_") + kind.name
   }
 
-  /// Whether both hold the same, whatever their names are.
+  /// Whether two constraints are identical apart from their names.
   func says(_ other: ConstraintDefinition) -> Bool {
     kind == other.kind && isForRelationships == other.isForRelationships && label == other.label
       && keys == other.keys
@@ -59,7 +59,7 @@ struct Schema {
   private(set) var indexes: [IndexDefinition]
   private(set) var constraints: [ConstraintDefinition]
 
-  /// - Parameter changes: the transaction's own, which are not committed yet.
+  /// - Parameter changes: the transaction's uncommitted schema changes.
   init(_ store: GraphStore, with changes: [GraphChange] = []) {
     (indexes, constraints) = (store.indexes.map(\.definition), store.constraints)
     for change in changes {

@@ -1,11 +1,11 @@
 /// A property of a node or a relationship.
 struct Property: Sendable {
-  /// Its name in ``GraphStore/keys``.
+  /// The ID of the property key in ``GraphStore/keys``.
   var key: UInt32
   var value: GraphValue
 }
 
-/// A property graph in memory: what is there now, whoever has changed it.
+/// An in-memory property graph. It holds the current state, including uncommitted changes.
 ///
 ///     nodes          0        1        2          labels, links out, links in, properties
 ///                    │
@@ -13,27 +13,27 @@ struct Property: Sendable {
 ///     relationships  0: node 0 ─KNOWS─► node 2
 ///
 /// Invariants:
-/// 1. A link is in the lists of both of its nodes, or in none.
-/// 2. Numbers are given out in order and never twice, but for those of a transaction taken back.
-/// 3. Lists of links, label scans and indexes follow from the records alone: two graphs with the
-///    same records are read in the same order.
-/// 4. A deleted relationship's type and ends stay readable until its statement ends.
+/// 1. A relationship is in the adjacency lists of both of its nodes, or of neither.
+/// 2. IDs are assigned sequentially and never reused, except those of a rolled-back transaction.
+/// 3. Adjacency lists, label scans and indexes are derived only from the records, so two graphs
+///    with the same records are read in the same order.
+/// 4. A deleted relationship's type and endpoints stay readable until its statement ends.
 final class GraphStore {
-  /// The label set of a node that is gone.
+  /// The label set ID that marks a deleted node.
   static let deletedMark = UInt32.max
 
   var labels = NameTable()
   var types = NameTable()
   var keys = NameTable()
 
-  /// Sets of labels, each by the names' order; number 0 is the empty one.
+  /// The distinct label sets, each sorted by label name. Set 0 is empty.
   private(set) var labelSets: [[UInt32]] = [[]]
   private var labelSetNumbers: [[UInt32]: UInt32] = [[]: 0]
 
-  // Nodes.
+  // Node storage.
   private(set) var nodeSpace = IDSpace()
   private(set) var labelSetOfNode = PagedColumn(blank: GraphStore.deletedMark)
-  // Constants, so that reading them needs no reference counting.
+  // These are `let` constants so that reading them needs no reference counting.
   let outgoing = AdjacencyColumn()
   let incoming = AdjacencyColumn()
   private(set) var nodeProperties = PagedColumn(blank: PropertyList())
@@ -45,7 +45,7 @@ final class GraphStore {
   /// The nodes that the running statement has written since it built its first ``JoinTable``.
   var writtenNodes: [UInt32]?
 
-  // Relationships.
+  // Relationship storage.
   struct Relationship {
     var type: UInt32
     var start: UInt32
@@ -59,21 +59,20 @@ final class GraphStore {
   private(set) var relationshipProperties = PagedColumn(blank: PropertyList())
   private(set) var relationshipCount = 0
   private(set) var countOfType: [Int] = []
-  /// The self-loops of the nodes that have any.
+  /// The number of self-loops of each node that has any.
   private(set) var loopCounts: [UInt32: Int] = [:]
 
-  /// By label, the nodes that have it.
+  /// For each label, the nodes that have it.
   private(set) var scans: [NumberList<UInt32>] = []
   var indexes: [PropertyIndex] = []
   var constraints: [ConstraintDefinition] = []
-  /// Grows with each change of names of labels, indexes and constraints: plans made before may be
-  /// bad ones.
+  /// Incremented when labels, indexes or constraints change, which makes cached plans stale.
   var schemaVersion = 0
-  /// Grows with each change of nodes and relationships.
+  /// Incremented on every change to a node or relationship.
   private(set) var version = 0
   /// The number of transactions that a cluster has committed; 0 outside a cluster.
   var transactionID = 0
-  /// What the statement that runs has made up.
+  /// The virtual nodes and relationships created by the running statement.
   var virtual = VirtualGraph()
 
   deinit {
@@ -91,9 +90,9 @@ final class GraphStore {
     relationshipProperties.free()
   }
 
-  // Labels.
+  // Label sets.
 
-  /// The number of a set of labels.
+  /// Interns a set of labels and returns its ID.
   func labelSet(_ names: [String]) -> UInt32 {
     let numbers = Set(names).sorted().map { labels.intern($0) }
     while scans.count < labels.names.count {
@@ -128,7 +127,7 @@ final class GraphStore {
     labels.number(of: label).flatMap { Int($0) < scans.count ? scans[Int($0)] : nil }
   }
 
-  // Reading.
+  // Reading entities.
 
   @inline(__always)
   func isThere(_ node: NodeID) -> Bool {
@@ -142,7 +141,7 @@ final class GraphStore {
       && !relationships[Int(relationship.number)].isDeleted
   }
 
-  /// Numbers from here on are free.
+  /// The lowest unassigned node ID.
   var nextNode: Int { nodeSpace.next }
   var nextRelationship: Int { relationshipSpace.next }
 
@@ -168,9 +167,9 @@ final class GraphStore {
     return relationshipProperties[Int(relationship.number)].properties
   }
 
-  // Changing. What calls these keeps the states before, so that all can be taken back.
+  // Mutation. Callers must save the previous state so that they can roll back.
 
-  /// Puts a node at its number, which may be new.
+  /// Creates or overwrites the node with the given ID.
   func put(_ node: NodeID, labelSet: UInt32, properties: [Property]) {
     version &+= 1
     let index = Int(node.number)
@@ -201,7 +200,7 @@ final class GraphStore {
     addToIndexes(node.number, labelSets[Int(labelSet)])
   }
 
-  /// - Precondition: it has no relationships.
+  /// - Precondition: the node has no relationships.
   func remove(_ node: NodeID) {
     version &+= 1
     let index = Int(node.number)
@@ -226,7 +225,7 @@ final class GraphStore {
     for label in after where !before.contains(label) { scans[Int(label)].insert(node) }
   }
 
-  /// Puts a relationship at its number, which may be new.
+  /// Creates or overwrites the relationship with the given ID.
   func put(
     _ id: RelationshipID, type: UInt32, from start: NodeID, to end: NodeID, properties: [Property]
   ) {
@@ -281,7 +280,7 @@ final class GraphStore {
 
   // IDs and memory.
 
-  /// Gives numbers back that a transaction took and did not keep.
+  /// Releases the IDs that a rolled-back transaction allocated.
   func truncate(nodes: Int, relationships: Int) {
     nodeSpace.truncate(to: nodes)
     relationshipSpace.truncate(to: relationships)
@@ -325,7 +324,7 @@ final class GraphStore {
     }
   }
 
-  // Copies.
+  // Copying the store.
 
   /// A store with the same nodes, relationships and indexes, for ``swapContents(with:)``.
   func copyContents() -> GraphStore {

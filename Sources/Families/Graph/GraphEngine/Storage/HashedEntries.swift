@@ -1,14 +1,14 @@
 import Core
 
-/// Numbers by the hash of what they are found by: the part of an index that answers `=`.
+/// A hash table from value hashes to entity IDs: the part of an index that serves equality lookups.
 ///
-/// A table with open addressing. A hash that several entities share has a list of its own, so a
-/// value that half of the nodes have is found as fast as any other. Two values with the same hash
-/// are not told apart: whoever asks looks at what was found.
+/// It uses open addressing. A hash shared by several entities has its own list, so a value that
+/// half of the nodes have is found as fast as any other. Values with the same hash are not
+/// distinguished, so the caller must recheck each hit.
 struct HashedEntries {
   private struct Slot {
     var hash: UInt64
-    /// The entity, or the place of its list among `lists`.
+    /// The entity ID, or an index into `lists`.
     var number: UInt32
     var use: Use
   }
@@ -45,10 +45,10 @@ struct HashedEntries {
   private var usedCount = 0
   private var lists: [NumberList<UInt32>] = []
   private var freeLists: [UInt32] = []
-  /// How many entities are in it.
+  /// The number of indexed entities.
   private(set) var count = 0
 
-  /// The slot of a hash, or the free one where it belongs.
+  /// The slot that holds a hash, or the free slot where it would be inserted.
   @inline(__always)
   private func place(of hash: UInt64) -> Int {
     let mask = slots.count - 1
@@ -67,7 +67,7 @@ struct HashedEntries {
     }
   }
 
-  /// Adds an entity, unless it is there with this hash.
+  /// Adds an entity, unless it is already stored under this hash.
   mutating func insert(_ hash: UInt64, _ number: UInt32) {
     let place = place(of: hash)
     switch slots[place].use {
@@ -122,7 +122,7 @@ struct HashedEntries {
     count -= 1
   }
 
-  /// Frees a slot, and moves those behind it that were pushed away from their own.
+  /// Frees a slot by backward-shift deletion: later entries move back toward their home slots.
   private mutating func close(_ place: Int) {
     let mask = slots.count - 1
     var (gap, next) = (place, (place + 1) & mask)

@@ -8,7 +8,7 @@ struct IDSpace {
 
   /// The lowest ID that has not been assigned.
   private(set) var next = 0
-  /// By page, how many IDs are in use.
+  /// The number of IDs in use in each page.
   private var liveCounts: [UInt16] = []
   /// The pages with IDs in use, in ascending order.
   private var usedPages: [Int] = []

@@ -1,25 +1,25 @@
-/// Names by number: of labels, types and keys. A name is never forgotten.
+/// Maps the names of labels, types or property keys to token IDs. Names are never removed.
 struct NameTable {
   private(set) var names: [String] = []
   private var numbers: [String: UInt32] = [:]
 
-  /// By number, whether something in the graph was given the name.
+  /// For each ID, whether the name has ever been used in the graph.
   private var isGiven: [Bool] = []
 
-  /// The number of a name; nil if nobody has asked for it yet.
+  /// The ID of a name; nil if it is not in the table.
   func number(of name: String) -> UInt32? { numbers[name] }
 
-  /// Whether something has the name, or had it: a query may have asked for what is not there.
+  /// Whether the name has ever been used in the graph, not merely mentioned in a query.
   func isKnown(_ name: String) -> Bool { numbers[name].map { isGiven[Int($0)] } ?? false }
 
-  /// The number of a name that something is given.
+  /// Returns the ID of a name and marks the name as used in the graph.
   mutating func intern(_ name: String) -> UInt32 {
     let number = mention(name)
     if !isGiven[Int(number)] { isGiven[Int(number)] = true }
     return number
   }
 
-  /// The number of a name that a query asks for.
+  /// Returns the ID of a name that a query mentions, without marking it as used.
   mutating func mention(_ name: String) -> UInt32 {
     if let number = numbers[name] { return number }
     let number = UInt32(names.count)

@@ -1,8 +1,8 @@
-/// Numbers in the order in which they came, found again by a table with open addressing: the nodes
-/// that a search has reached.
+/// An insertion-ordered hash set of IDs with open addressing, used for the nodes that a search has
+/// visited.
 struct NumberTable {
   private(set) var numbers: ContiguousArray<UInt32> = []
-  /// A number, and its place and one; 0 for a free slot.
+  /// Each slot packs an ID and its index plus one; 0 marks a free slot.
   private var slots = ContiguousArray<UInt64>(repeating: 0, count: 64)
 
   var count: Int { numbers.count }
@@ -20,7 +20,7 @@ struct NumberTable {
     return found == 0 ? nil : Int(found & 0xFFFF_FFFF) - 1
   }
 
-  /// - Returns: the place of a number that may be new.
+  /// - Returns: the ID's index in `numbers`, and whether it was newly inserted.
   mutating func insert(_ number: UInt32) -> (place: Int, isNew: Bool) {
     let slot = slot(of: number)
     if slots[slot] != 0 { return (Int(slots[slot] & 0xFFFF_FFFF) - 1, false) }

@@ -1,9 +1,9 @@
 import Core
 
-/// Keys in the order of their bytes, each with a number: what an index on a property is made of.
+/// The ordered part of a property index: entity IDs sorted bytewise by key.
 ///
-/// Two levels are enough: leaves of up to 512 entries, and the first entry of each leaf above them.
-/// A million entries have some 3,000 leaves.
+/// Two levels are enough: leaves of up to 512 entries, and above them the first entry of each leaf.
+/// A million entries need about 3,000 leaves.
 struct OrderedEntries {
   struct Entry: Sendable {
     var key: [UInt8]
@@ -35,7 +35,7 @@ struct OrderedEntries {
     let place = leaves[index].partitionPoint { $0.precedes(key, number) }
     leaves[index].insert(Entry(key: key, number: number), at: place)
     guard leaves[index].count > Self.leafCountMax else { return }
-    // Rising keys fill their leaves: then only the last entry goes to a new one.
+    // For an append, move only the last entry to the new leaf, so that ascending keys fill leaves.
     let isLast = index == leaves.count - 1 && place == Self.leafCountMax
     let half = isLast ? Self.leafCountMax : Self.leafCountMax / 2
     leaves.insert(Array(leaves[index][half...]), at: index + 1)
@@ -54,10 +54,10 @@ struct OrderedEntries {
     if leaves[index].isEmpty { leaves.remove(at: index) }
   }
 
-  /// The keys from `start` on that precede `end`.
+  /// A half-open key range: `start` is inclusive and `end` is exclusive.
   typealias KeyRange = (start: [UInt8], end: [UInt8])
 
-  /// A leaf, and an index in it that may be its end.
+  /// A leaf and an index into it, which may be the leaf's end index.
   private typealias Position = (leaf: Int, index: Int)
 
   /// The position of the first entry whose key does not precede `key`.
@@ -91,7 +91,7 @@ struct OrderedEntries {
     return true
   }
 
-  /// The same in descending order of the keys. The numbers of one key still ascend.
+  /// Like `forEach`, but in descending key order. The IDs of one key still ascend.
   func forEachDescending<Failure: Error>(
     in keys: KeyRange, _ body: (Entry) throws(Failure) -> Bool
   ) throws(Failure) {

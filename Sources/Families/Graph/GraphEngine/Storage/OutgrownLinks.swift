@@ -1,11 +1,11 @@
-/// Memory of links that are elsewhere by now.
+/// Defers freeing the old buffers of reallocated adjacency lists.
 ///
-/// A query may be on its way along a node's links while something behind it adds more to them. So
-/// the memory that it looks at stays until the query is done.
+/// A query may be iterating over a node's links while a downstream operator adds more. The old
+/// buffer therefore stays allocated until the query ends.
 struct OutgrownLinks {
   private var lists: [UnsafeMutablePointer<AdjacencyList.Link>] = []
 
-  /// Whether a query runs.
+  /// Whether a query is running. Clearing it frees the old buffers.
   var isWalked = false {
     didSet {
       guard !isWalked, !lists.isEmpty else { return }

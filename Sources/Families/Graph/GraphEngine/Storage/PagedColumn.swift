@@ -25,7 +25,7 @@ struct PagedColumn<Value: BitwiseCopyable> {
     @inline(__always) nonmutating unsafeMutableAddress { address(of: number) }
   }
 
-  /// Makes the IDs of so many pages readable.
+  /// Makes the IDs in the first `pageCount` pages readable.
   mutating func cover(pageCount: Int) {
     while pages.count < pageCount { pages.append(blank) }
   }

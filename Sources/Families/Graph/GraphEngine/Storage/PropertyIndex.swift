@@ -1,27 +1,27 @@
 import EngineAPI
 
-/// The entities of a label or type by the values of some properties. Those that lack one of them
-/// are not in it.
+/// An index of the entities with a label or type by their property values. Entities that lack an
+/// indexed property are not included.
 struct PropertyIndex {
   var definition: IndexDefinition
-  /// In the names' tables; what has no number yet gets one.
+  /// The token ID of the label or type. Names without an ID are interned.
   var label: UInt32
   var keys: [UInt32]
-  /// Answers `=`.
+  /// The hash table for equality lookups.
   var entries = HashedEntries()
-  /// All values so far are integers: then what has the hash of one has that very value.
+  /// Whether all values so far are integers, in which case a hash match needs no recheck.
   private(set) var hasOnlyIntegers = true
-  /// Answers `<`, `>` and STARTS WITH; made when it is first asked for.
+  /// Serves `<`, `>` and STARTS WITH. Built on first use.
   var ordered: OrderedEntries?
-  /// How many queries could have used `ordered` before it was made; see ``OrderedScan``.
+  /// The number of queries that could have used `ordered` before it was built; see ``OrderedScan``.
   var unorderedScanCount = 0
-  /// Answers `db.index.fulltext.queryNodes`; made when it is first asked for.
+  /// Serves `db.index.fulltext.queryNodes`. Built on first use.
   var words: FullTextIndex?
 
-  /// Whether it finds entities by whole values.
+  /// Whether this kind of index looks up entities by whole property values.
   var holdsValues: Bool { [.range, .text, .point].contains(definition.kind) }
 
-  /// The hash of what an entity is found by; nil if it lacks a property.
+  /// The hash of an entity's index key; nil if it lacks an indexed property.
   func hash(of properties: PropertyList) -> UInt64? {
     if keys.count == 1 { return properties.find(keys[0])?.pointee.hash }
     var hash: UInt64 = 0
@@ -60,7 +60,7 @@ struct PropertyIndex {
 }
 
 extension GraphStore {
-  /// Adds an index over what is there.
+  /// Creates an index and populates it from the existing entities.
   func add(_ definition: IndexDefinition) {
     schemaVersion += 1
     let numbers = definition.labels.map {
@@ -80,7 +80,7 @@ extension GraphStore {
     return labels.intern(name)
   }
 
-  /// All that an index is about, in the order of their numbers.
+  /// Visits every entity that the index covers, in ID order.
   func forEachEntity(of index: PropertyIndex, _ body: (UInt32, PropertyList) -> Void) {
     if index.definition.isForRelationships {
       for number in relationshipNumbers where index.covers(type: relationships[number].type, self) {
@@ -142,7 +142,7 @@ extension GraphStore {
     }
   }
 
-  /// The index on one property of a label, if there is one that keeps values in order.
+  /// The position of the range index on a single property of a label, if there is one.
   func index(onLabel label: String, key: String, isForRelationships: Bool = false) -> Int? {
     indexes.firstIndex {
       $0.definition.isForRelationships == isForRelationships && $0.definition.labels == [label]
@@ -150,7 +150,7 @@ extension GraphStore {
     }
   }
 
-  /// The entries of an index by the order of their values.
+  /// The entries of an index in value order, built on first use.
   func orderedEntries(of place: Int) -> OrderedEntries {
     if let known = indexes[place].ordered { return known }
     var found: [(key: [UInt8], number: UInt32)] = []
@@ -168,7 +168,7 @@ extension GraphStore {
 }
 
 extension PropertyIndex {
-  /// Only a full-text index has several labels or types.
+  /// Whether the index covers a node with these labels. Only a full-text index can have several.
   @inline(__always)
   func covers(labels: [UInt32], _ store: GraphStore) -> Bool {
     if definition.isForRelationships { return false }

@@ -1,5 +1,5 @@
-/// Plain values by number, in memory of their own: no reference count and no check stands between a
-/// traversal and what it reads.
+/// An array of trivial values in manually managed memory, so that traversals pay for neither
+/// reference counting nor bounds checks.
 struct RawColumn<Value: BitwiseCopyable> {
   private(set) var base: UnsafeMutablePointer<Value>
   private(set) var count = 0

@@ -1,18 +1,18 @@
 import EngineAPI
 
-/// A property in plain memory: its key, and a value that fits or lies in a box.
+/// A property in unmanaged memory: its key, and a value that is stored inline or boxed.
 ///
-/// | bytes | hold |
+/// | bytes | contents |
 /// | --- | --- |
 /// | 0–3 | key |
 /// | 4 | kind |
-/// | 5 | length of a short text |
-/// | 8–23 | a number, or a text of up to 16 bytes, or the box's address |
+/// | 5 | length of a short string |
+/// | 8–23 | a number, a string of up to 16 bytes, or the box's address |
 ///
-/// So numbers, truths and most names take no memory of their own, and two of them are compared by
-/// comparing words. Whoever holds one gives its box back with ``release()``.
+/// Numbers, Booleans and most names thus need no allocation, and are compared as machine words. The
+/// owner of a value must free its box with ``release()``.
 struct StoredValue: BitwiseCopyable {
-  /// Nothing, nodes and relationships are no properties: they come up where rows are told apart.
+  /// Null, nodes and relationships are never stored as properties. They occur in grouping keys.
   enum Kind: UInt8 { case null, boolean, integer, float, shortText, node, relationship, boxed }
 
   static let shortTextLengthMax = 16
@@ -23,7 +23,7 @@ struct StoredValue: BitwiseCopyable {
   private(set) var first: UInt64 = 0
   private(set) var second: UInt64 = 0
 
-  /// What is too large to lie here.
+  /// Heap storage for a value that does not fit inline.
   private final class Box {
     let value: GraphValue
 
@@ -87,7 +87,7 @@ struct StoredValue: BitwiseCopyable {
   var integer: Int64 { Int64(bitPattern: first) }
   var float: Double { Double(bitPattern: first) }
 
-  /// Calls `body` with the bytes of a short text.
+  /// Calls `body` with the bytes of an inline string.
   func withShortText<Result>(_ body: (UnsafeRawBufferPointer) -> Result) -> Result {
     withUnsafeBytes(of: (first, second)) {
       body(UnsafeRawBufferPointer(rebasing: $0[..<Int(length)]))
@@ -107,9 +107,9 @@ struct StoredValue: BitwiseCopyable {
     }
   }
 
-  // Finding and grouping.
+  // Hashing and grouping.
 
-  /// Equal for values that DISTINCT takes for one: `1` and `1.0` are.
+  /// A hash that is equal for values that DISTINCT treats as the same, such as `1` and `1.0`.
   var hash: UInt64 {
     switch kind {
     case .null, .boolean, .node, .relationship:
@@ -125,7 +125,7 @@ struct StoredValue: BitwiseCopyable {
     }
   }
 
-  /// No two integers have the same.
+  /// A bijective hash (SplitMix64), so distinct integers never collide.
   ///
   /// **Source:** Steele, Lea, Flood, "Fast splittable pseudorandom number generators", 2014.
   private static func hash(ofInteger value: UInt64) -> UInt64 {
@@ -139,7 +139,7 @@ struct StoredValue: BitwiseCopyable {
     StoredValue(plain: value)?.hash ?? StableHash.hash(value.key)
   }
 
-  /// Whether DISTINCT takes two values for one.
+  /// Whether DISTINCT treats two values as the same.
   @inline(__always)
   func isSame(as other: StoredValue) -> Bool {
     if kind == other.kind, kind != .float, kind != .boxed {
@@ -153,9 +153,9 @@ struct StoredValue: BitwiseCopyable {
     value.key == other.value.key
   }
 
-  // Comparing.
+  // Comparison.
 
-  /// What a comparison in a WHERE says: true only if that is known.
+  /// Evaluates a comparison as WHERE does: a null result counts as false.
   @inline(__always)
   func holds(_ operation: Comparison.Operator, _ right: StoredValue) -> Bool {
     if kind == .integer, right.kind == .integer {
@@ -181,7 +181,7 @@ struct StoredValue: BitwiseCopyable {
   }
 }
 
-/// The properties of a node or a relationship, in the order in which they were set.
+/// The properties of a node or a relationship, in insertion order.
 ///
 ///     ─► [ 2 │ name 'Ann' │ born 1984 ]
 struct PropertyList: BitwiseCopyable {
@@ -209,7 +209,7 @@ struct PropertyList: BitwiseCopyable {
     return UnsafeBufferPointer(start: first, count: base.load(as: Int.self))
   }
 
-  /// Where a property is; nil if it is not there.
+  /// A pointer to the property with this key; nil if there is none.
   @inline(__always)
   func find(_ key: UInt32) -> UnsafePointer<StoredValue>? {
     guard let base else { return nil }

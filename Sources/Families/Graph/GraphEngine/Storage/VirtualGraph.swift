@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Nodes and relationships that a query makes up for its answer. They are in no graph: nothing can
-/// find them, and they are gone with the next statement.
+/// Virtual nodes and relationships that a query creates for its result. They are not stored, cannot
+/// be matched, and are discarded when the next statement starts.
 struct VirtualGraph {
-  /// Numbers of entities that are stored stay below.
+  /// The first virtual ID. All stored entities have lower IDs.
   static let firstNumber: UInt32 = 0xF000_0000
   static let countMax = 10_000_000
 
@@ -50,7 +50,7 @@ struct VirtualGraph {
     return id
   }
 
-  /// - Parameter id: what ``add(_:)`` has given.
+  /// - Parameter id: an ID returned by ``add(_:)``.
   mutating func replace(_ id: NodeID, with node: Node) {
     nodes[Int(id.number - Self.firstNumber)] = node
   }
@@ -63,7 +63,7 @@ struct VirtualGraph {
 }
 
 extension NodeID {
-  /// Whether it is made up.
+  /// Whether this is the ID of a virtual node.
   @inline(__always)
   var isVirtual: Bool { number >= VirtualGraph.firstNumber }
 }
@@ -74,7 +74,7 @@ extension RelationshipID {
 }
 
 extension GraphStore {
-  /// Whether something can be said of a node: it is stored, or made up.
+  /// Whether the node exists, either stored or virtual.
   func isKnown(_ id: NodeID) -> Bool { isThere(id) || virtual[id] != nil }
 
   func isKnown(_ id: RelationshipID) -> Bool { isThere(id) || virtual[id] != nil }

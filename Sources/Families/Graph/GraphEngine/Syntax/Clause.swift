@@ -1,4 +1,4 @@
-/// A part of a query. Each takes rows in and gives rows out.
+/// A clause of a query. Each clause consumes rows and produces rows.
 enum Clause: Equatable, Sendable {
   case match(Match)
   case unwind(Expression, variable: String, Place)
@@ -25,7 +25,7 @@ enum Clause: Equatable, Sendable {
 }
 
 extension Clause {
-  /// Whether a WITH must stand between it and a MATCH.
+  /// Whether a WITH is required between this clause and a following MATCH.
   var needsWith: Bool {
     switch self {
     case .create, .merge, .set, .remove, .delete, .forEach: true
@@ -33,7 +33,7 @@ extension Clause {
     }
   }
 
-  /// `CALL { … } IN TRANSACTIONS`
+  /// The subquery call, if this clause is `CALL { … } IN TRANSACTIONS`.
   var parts: SubqueryCall? {
     if case .subquery(let call) = self, call.transactions != nil { call } else { nil }
   }
@@ -50,7 +50,7 @@ struct Match: Equatable, Sendable {
 /// `USING INDEX n:Label(key)`, `USING SCAN n:Label` or `USING JOIN ON n`.
 struct PlannerHint: Equatable, Sendable {
   enum Access: Equatable, Sendable {
-    /// The kind is nil if any index will do.
+    /// The kind is nil if an index of any kind may be used.
     case index(IndexDefinition.Kind?, label: String, keys: [String])
     case scan(label: String)
     case join
@@ -61,11 +61,11 @@ struct PlannerHint: Equatable, Sendable {
   var place: Place
 }
 
-/// `WITH` and `RETURN`.
+/// A `WITH` or `RETURN` clause.
 struct Projection: Equatable, Sendable {
   struct Item: Equatable, Sendable {
     var expression: Expression
-    /// Behind `AS`, or the expression's own text.
+    /// The alias after `AS`, or else the expression's source text.
     var name: String
     var isAliased: Bool
   }
@@ -75,12 +75,12 @@ struct Projection: Equatable, Sendable {
     var isDescending: Bool
   }
 
-  /// `RETURN` ends a query.
+  /// True for `RETURN`, which ends a query; false for `WITH`.
   var isReturn: Bool
-  /// ORDER BY, SKIP or LIMIT as a clause of its own, which passes on all variables.
+  /// Whether this is a standalone ORDER BY, SKIP or LIMIT clause, which passes on all variables.
   var isImplicit = false
   var isDistinct = false
-  /// `*`
+  /// Whether the projection includes `*`.
   var takesAll = false
   var items: [Item] = []
   var order: [SortItem] = []
@@ -101,9 +101,9 @@ enum SetItem: Equatable, Sendable {
   case property(Expression, String, Expression)
   /// `n[key] = value`
   case dynamicProperty(Expression, Expression, Expression)
-  /// `n = {…}`, and `n += {…}`, which leaves the other properties.
+  /// `n = {…}`, or `n += {…}`, which keeps the other properties.
   case properties(String, Expression, keepsOthers: Bool, Place)
-  /// `n:A:$(name)`. A label that is spelled out is a string literal.
+  /// `n:A:$(name)`. A static label is represented as a string literal.
   case labels(String, [Expression], Place)
 }
 
@@ -122,9 +122,9 @@ struct ProcedureCall: Equatable, Sendable {
   }
 
   var name: String
-  /// Nil where there are no parentheses: then parameters of the same names are taken.
+  /// Nil if the call has no parentheses; the arguments then come from parameters of the same names.
   var arguments: [Expression]?
-  /// Nil for all columns of a call that stands alone.
+  /// Nil for a standalone call that yields all columns.
   var yields: [Yield]?
   var condition: Expression?
   /// The call is the whole statement, and returns the columns that it yields.
@@ -133,30 +133,31 @@ struct ProcedureCall: Equatable, Sendable {
   var place: Place
 }
 
-/// `CALL { … }`
+/// A `CALL { … }` subquery.
 struct SubqueryCall: Equatable, Sendable {
   var query: Query
-  /// Of `CALL (a, b) { … }`; nil where the subquery begins with a WITH of its own.
+  /// The variables of `CALL (a, b) { … }`; nil if the subquery uses an importing WITH instead.
   var imports: [String]?
   var transactions: TransactionParts?
   var isOptional = false
   var place: Place
 }
 
-/// `IN TRANSACTIONS OF 100 ROWS ON ERROR CONTINUE REPORT STATUS AS s`
+/// The options of `IN TRANSACTIONS OF 100 ROWS ON ERROR CONTINUE REPORT STATUS AS s`.
 struct TransactionParts: Equatable, Sendable {
   enum Failure: Sendable {
-    /// The whole query ends; parts before stay.
+    /// `ON ERROR FAIL`: the query fails, but earlier batches stay committed.
     case ends
-    /// The next part goes on.
+    /// `ON ERROR CONTINUE`: execution continues with the next batch.
     case isSkipped
-    /// No further part runs, but the query does.
+    /// `ON ERROR BREAK`: the remaining batches are skipped, but the query continues.
     case stopsParts
   }
 
-  /// Nil for 1,000 rows.
+  /// The batch size; nil for the default of 1,000 rows.
   var rowCount: Expression?
-  /// Of `IN 4 CONCURRENT TRANSACTIONS`. It is only checked, because batches run one at a time.
+  /// The count in `IN 4 CONCURRENT TRANSACTIONS`. It is only validated, as batches run one at a
+  /// time.
   var concurrency: Expression?
   var failure = Failure.ends
   var statusVariable: String?
@@ -170,7 +171,7 @@ struct LoadCSV: Equatable, Sendable {
   var place: Place
 }
 
-/// Clauses one after the other; several of these are joined by UNION.
+/// A query: one or more clause sequences joined by UNION.
 struct Query: Equatable, Sendable {
   struct Part: Equatable, Sendable {
     var clauses: [Clause]
@@ -178,7 +179,7 @@ struct Query: Equatable, Sendable {
   }
 
   var parts: [Part]
-  /// `UNION ALL`; without it rows that are equal are one.
+  /// True for `UNION ALL`. Plain `UNION` removes duplicate rows.
   var keepsDuplicates = true
 
   var isWriting: Bool { parts.contains { $0.clauses.contains(where: \.isWriting) } }

@@ -1,4 +1,4 @@
-/// An expression as it was written.
+/// A node of an expression's syntax tree.
 struct Expression: Equatable, Sendable {
   indirect enum Kind: Equatable, Sendable {
     case null
@@ -18,7 +18,7 @@ struct Expression: Equatable, Sendable {
     case negated(Expression)
     case not(Expression)
     case binary(BinaryOperator, Expression, Expression)
-    /// `1 <= a < 9`: each neighbour is compared.
+    /// A comparison chain such as `1 <= a < 9`, which compares each adjacent pair.
     case comparison(Expression, [Comparison])
     case isNull(Expression, isNegated: Bool)
     case isType(Expression, CypherType, isNegated: Bool)
@@ -35,7 +35,7 @@ struct Expression: Equatable, Sendable {
 
   let kind: Kind
   var place: Place
-  /// How many expressions stand in each other, counted from the innermost.
+  /// The height of this expression tree.
   let depth: Int
 
   init(_ kind: Kind, at place: Place) {
@@ -82,7 +82,7 @@ struct Comparison: Equatable, Sendable {
   var right: Expression
 }
 
-/// `CASE x WHEN 1, > 5 THEN … ELSE … END`
+/// A CASE expression: `CASE x WHEN 1, > 5 THEN … ELSE … END`.
 struct Choice: Equatable, Sendable {
   struct Branch: Equatable, Sendable {
     /// The branch is taken if one of these predicates is true.
@@ -99,7 +99,7 @@ struct Choice: Equatable, Sendable {
   var otherwise: Expression?
 }
 
-/// `[x IN list WHERE condition | result]`
+/// A list comprehension: `[x IN list WHERE condition | result]`.
 struct Comprehension: Equatable, Sendable {
   var variable: String
   var list: Expression
@@ -125,7 +125,7 @@ struct PatternComprehension: Equatable, Sendable {
   var result: Expression
 }
 
-/// `n {.name, .*, age: 3, other}`
+/// An item of a map projection: `n {.name, .*, age: 3, other}`.
 enum ProjectedField: Equatable, Sendable {
   case property(String)
   case allProperties
@@ -135,16 +135,17 @@ enum ProjectedField: Equatable, Sendable {
 
 enum SubqueryUse: String, Sendable { case exists, count, collect }
 
-/// `A&(B|!C)`, and `A:B` for both. Of relationships, the names are types.
+/// A label expression such as `A&(B|!C)`; `A:B` means `A&B`. For relationships, the names are
+/// types.
 indirect enum LabelExpression: Equatable, Sendable {
   case name(String)
   case and(LabelExpression, LabelExpression)
   case or(LabelExpression, LabelExpression)
   case not(LabelExpression)
-  /// `%`: any at all.
+  /// `%`: matches any label or type.
   case any
 
-  /// The names, where nothing but one of them will do.
+  /// The names, if the expression is a plain disjunction such as `A|B`; otherwise nil.
   var alternatives: [String]? {
     switch self {
     case .name(let name): return [name]
@@ -155,7 +156,7 @@ indirect enum LabelExpression: Equatable, Sendable {
     }
   }
 
-  /// Names that must all be there.
+  /// The names that every match must have.
   var required: [String] {
     switch self {
     case .name(let name): [name]

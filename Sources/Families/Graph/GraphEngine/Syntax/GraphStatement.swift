@@ -1,10 +1,10 @@
-/// What a session can be given.
+/// A parsed Cypher statement.
 enum GraphStatement: Equatable, Sendable {
   enum Mode: Sendable {
     case run
-    /// `EXPLAIN`: says how it would run.
+    /// `EXPLAIN`: shows the plan without running the query.
     case explain
-    /// `PROFILE`: runs it, and counts.
+    /// `PROFILE`: runs the query and reports per-operator statistics.
     case profile
   }
 
@@ -16,11 +16,11 @@ enum GraphStatement: Equatable, Sendable {
 
 /// `CREATE INDEX`, `DROP CONSTRAINT` and the like.
 struct SchemaCommand: Equatable, Sendable {
-  /// A definition gets its name and its options when the command runs.
+  /// The definition's name and options are filled in when the command runs.
   enum Action: Equatable, Sendable {
     case createIndex(IndexDefinition)
     case createConstraint(ConstraintDefinition)
-    /// With a definition in Neo4j 4's syntax, which has no name.
+    /// Carries a definition for Neo4j 4's syntax, which identifies an index without a name.
     case dropIndex(like: IndexDefinition?)
     case dropConstraint(like: ConstraintDefinition?)
   }

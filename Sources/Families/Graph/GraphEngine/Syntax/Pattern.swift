@@ -1,4 +1,4 @@
-/// `p = (a:Person {name: 'Ann'})-[:KNOWS*1..3]->(b)`
+/// A path pattern: `p = (a:Person {name: 'Ann'})-[:KNOWS*1..3]->(b)`.
 struct PathPattern: Equatable, Sendable {
   enum Selector: Equatable, Sendable {
     case all
@@ -6,12 +6,12 @@ struct PathPattern: Equatable, Sendable {
     case anyShortest
     /// `allShortestPaths(…)`
     case allShortest
-    /// `SHORTEST 3`, `ANY SHORTEST`, `ANY`: so many paths between two nodes.
+    /// `SHORTEST 3`, `ANY SHORTEST`, `ANY`: this many paths per pair of endpoints.
     case shortest(Int)
-    /// `SHORTEST 3 GROUPS`, `ALL SHORTEST`: all paths of so many lengths.
+    /// `SHORTEST 3 GROUPS`, `ALL SHORTEST`: all paths of this many distinct lengths.
     case shortestGroups(Int)
 
-    /// Whether the pattern stands in a call, which takes one relationship only.
+    /// Whether the selector uses function syntax, which allows only one relationship pattern.
     var isCall: Bool { self == .anyShortest || self == .allShortest }
   }
 
@@ -24,20 +24,20 @@ struct PathPattern: Equatable, Sendable {
   var selector = Selector.all
   var start: NodePattern
   var hops: [Hop] = []
-  /// Behind a WHERE in its own parentheses.
+  /// The WHERE predicate inside the pattern's own parentheses.
   var condition: Expression?
   var place: Place
 }
 
 extension PathPattern {
-  /// `SHORTEST …`, `ANY …`: some of the paths are chosen.
+  /// Whether a selector such as `SHORTEST …` or `ANY …` keeps only some of the paths.
   var isSelective: Bool { selector != .all && !selector.isCall }
 }
 
 struct NodePattern: Equatable, Sendable {
   var variable: String?
   var labels: LabelExpression?
-  /// A map or a parameter.
+  /// A map literal or a parameter.
   var properties: Expression?
   var condition: Expression?
   var place: Place
@@ -56,10 +56,10 @@ struct RelationshipPattern: Equatable, Sendable {
     }
   }
 
-  /// `*2..5`; without bounds from 1 on.
+  /// The length bounds, as in `*2..5`. A bare `*` means one or more.
   struct Length: Equatable, Sendable {
     var min: Int
-    /// Nil for any length.
+    /// Nil if there is no upper bound.
     var max: Int?
   }
 
@@ -70,12 +70,13 @@ struct RelationshipPattern: Equatable, Sendable {
   var direction: Direction
   /// Nil for exactly one relationship.
   var length: Length?
-  /// What is repeated in place of a relationship; `length` says how often.
+  /// The quantified path pattern used instead of a relationship; `length` is its quantifier.
   var group: RepeatedPath?
   var place: Place
 }
 
-/// `((a)-[r]->(b) WHERE a.x < b.x)`, with `{1,3}` behind it. Its variables are lists outside.
+/// A quantified path pattern such as `((a)-[r]->(b) WHERE a.x < b.x){1,3}`. Outside the pattern,
+/// its variables are lists.
 indirect enum RepeatedPath: Equatable, Sendable {
   case path(PathPattern, where: Expression?)
 

@@ -1,15 +1,15 @@
 import DateTime
 
-/// A span of time in months, days and seconds, which are not multiples of each other: a month has
-/// 28 to 31 days, a day 23 to 25 hours.
+/// A duration in months, days and seconds. The units are not convertible: a month has 28 to 31
+/// days, and a day has 23 to 25 hours.
 struct Duration: Equatable, Sendable {
-  /// What a month has on average: a 4,800th of 400 Gregorian years.
+  /// The average length of a month: 400 Gregorian years divided by 4,800.
   static let averageMonthSeconds = 2_629_746
 
   var months = 0
   var days = 0
   var seconds = 0
-  /// `0 ..< 1_000_000_000`, also of a negative duration.
+  /// Always in `0 ..< 1_000_000_000`, even for a negative duration.
   var nanoseconds = 0
 
   static let zero = Duration()
@@ -25,12 +25,12 @@ struct Duration: Equatable, Sendable {
     self.nanoseconds = Int(rest)
   }
 
-  /// Fractions of larger parts go into smaller ones: half a month is 15.2 days.
-  /// - Returns: nil if a part is too large.
+  /// Carries fractions of larger units into smaller ones: half a month is 15.2 days.
+  /// - Returns: nil if a component overflows.
   init?(months: Double, days: Double, seconds: Double, nanoseconds: Double) {
     let wholeMonths = months.rounded(.towardZero)
     let allDays = days + (months - wholeMonths) * Double(Self.averageMonthSeconds) / 86_400
-    // Sums like 0.1 + 0.2 are off by less than a nanosecond of a day.
+    // Allow for rounding errors as in 0.1 + 0.2; 1e-14 days is less than a nanosecond.
     let wholeDays = (allDays + (allDays < 0 ? -1e-14 : 1e-14)).rounded(.towardZero)
     let allSeconds = seconds + (allDays - wholeDays) * 86_400
     let wholeSeconds = allSeconds.rounded(.towardZero)
@@ -44,7 +44,7 @@ struct Duration: Equatable, Sendable {
       nanoseconds: Int(nanos.rounded(.towardZero)))
   }
 
-  /// By this two durations are put in order.
+  /// The length in seconds assuming average months, used to order durations.
   var averageSeconds: Int {
     months &* Self.averageMonthSeconds &+ days &* Temporal.secondsPerDay &+ seconds
   }
@@ -61,20 +61,20 @@ struct Duration: Equatable, Sendable {
       nanoseconds: -a.nanoseconds)
   }
 
-  /// - Returns: nil if a part is too large.
+  /// - Returns: nil if a component overflows.
   func multiplied(by factor: Double) -> Duration? {
     Duration(
       months: Double(months) * factor, days: Double(days) * factor,
       seconds: Double(seconds) * factor, nanoseconds: Double(nanoseconds) * factor)
   }
 
-  /// `P1Y2M3DT4H5M6.5S`
+  /// The ISO 8601 form, such as `P1Y2M3DT4H5M6.5S`.
   var text: String {
     var date = ""
     if months / 12 != 0 { date += "\(months / 12)Y" }
     if months % 12 != 0 { date += "\(months % 12)M" }
     if days != 0 { date += "\(days)D" }
-    // A negative time is written with negative parts.
+    // A negative duration is printed with negative components.
     let isBelow = seconds < 0 && nanoseconds > 0
     let whole = isBelow ? seconds + 1 : seconds
     let nanos = isBelow ? nanoseconds - 1_000_000_000 : nanoseconds
@@ -89,7 +89,7 @@ struct Duration: Equatable, Sendable {
     return "P" + date + (time.isEmpty ? "" : "T" + time)
   }
 
-  /// A part by its name in lower case, such as `minutesofhour`.
+  /// The component with the given lowercase name, such as `minutesofhour`.
   subscript(name: String) -> Int? {
     let parts: (total: Int, nanos: Int) = (seconds, nanoseconds)
     return switch name {

@@ -1,6 +1,7 @@
 import DateTime
 
-/// Reads a duration: `P1Y2M3DT4H5M6.5S`, with signs and with fractions, or `P2012-02-02T14:37:21`.
+/// Parses a duration: `P1Y2M3DT4H5M6.5S`, with optional signs and fractions, or
+/// `P2012-02-02T14:37:21`.
 enum DurationReader {
   static func read(_ text: [UInt8]) -> Duration? {
     var scanner = DateScanner(text[...])
@@ -31,7 +32,7 @@ enum DurationReader {
       nanoseconds: sign * ((seconds - whole) * 1e9).rounded())
   }
 
-  /// `P2012-02-02T14:37:21.545`, in which the time must be a valid time of day.
+  /// Parses the form `P2012-02-02T14:37:21.545`, whose time must be a valid time of day.
   private static func readParts(_ text: ArraySlice<UInt8>, sign: Int) -> Duration? {
     let parts = text.split(separator: UInt8(ascii: "T"), maxSplits: 1)
     let date = ISODuration(parts[0])

@@ -1,9 +1,9 @@
 import DateTime
 
 extension Temporal {
-  /// A value so much later. Months come first, then days, then the rest; what the kind has no room
-  /// for is left out.
-  /// - Returns: nil if there is no such day.
+  /// Adds a duration: months first, then days, then seconds. Components that this kind does not
+  /// have are ignored.
+  /// - Returns: nil if the resulting date is out of range.
   func adding(_ duration: Duration) -> Temporal? {
     if case .duration(let own) = self { return .duration(own + duration) }
     guard let kind, duration.months.magnitude < 1 << 34, duration.days.magnitude < 1 << 40,
@@ -31,10 +31,10 @@ extension Temporal {
     return addingInZone(duration, name) ?? Temporal(kind, day: day, nanoseconds: rest, zone: zone)
   }
 
-  /// Years have up to nine digits.
+  /// The day limit, which corresponds to years of up to nine digits.
   private static let dayMax = 365_250_000_000
 
-  /// Hours pass in a place as they do everywhere, also on the day when its clocks change.
+  /// Adds months and days in local time, but seconds as elapsed time, even across a DST change.
   private func addingInZone(_ duration: Duration, _ name: String) -> Temporal? {
     guard case .dateTime(let day, let time, _) = self else { return nil }
     let later =
@@ -47,7 +47,7 @@ extension Temporal {
       unixSeconds: seconds + duration.seconds + Int(carry), nanoseconds: Int(rest), zone: zone)
   }
 
-  /// What a place's clocks show at a moment.
+  /// The local date and time in a zone at the given Unix time.
   static func dateTime(unixSeconds: Int, nanoseconds: Int, zone: Zone) -> Temporal {
     let zone = zone.at(unixSeconds: unixSeconds)
     let (day, seconds) = Calendar.floorDivide(
@@ -55,24 +55,24 @@ extension Temporal {
     return .dateTime(Int(day), seconds * nanosecondsPerSecond + Int64(nanoseconds), zone)
   }
 
-  /// The same instant with the offset that its named zone has then. A local time that a change to
-  /// daylight saving time skips moves forward by the length of the gap.
+  /// The same instant with the offset that its named zone has at that time. A local time in a
+  /// daylight saving gap moves forward by the length of the gap.
   var normalized: Temporal {
     guard case .dateTime(let day, let time, let zone) = self, zone.name != nil else { return self }
     let (seconds, nanos) = Self.instant(day, time, zone)
     return Self.dateTime(unixSeconds: seconds, nanoseconds: nanos, zone: zone)
   }
 
-  // Between two.
+  // Differences.
 
-  /// In which parts a difference is counted.
+  /// The units in which a difference is expressed.
   enum Difference { case all, months, days, seconds }
 
-  /// The duration from one value to another. Of a value without a day, or without a time, nothing
-  /// but the time counts; one without a zone has that of the other.
+  /// The duration from one value to another. A value without a date or zone takes it from the other
+  /// value; a value without a time counts as midnight.
   static func between(_ first: Temporal, _ second: Temporal, in parts: Difference) -> Duration {
     let zone = first.zone ?? second.zone ?? .utc
-    // A value without a day is one of the other's day.
+    // A value without a date takes the other value's date.
     let firstDay = first.day ?? second.day ?? 0
     let secondDay = second.day ?? firstDay
     let start = Moment(firstDay, first.nanoseconds ?? 0, first.zone ?? local(zone, first, firstDay))
@@ -96,14 +96,14 @@ extension Temporal {
       nanoseconds: exact.nanoseconds)
   }
 
-  /// A named zone has another offset on another day.
+  /// The zone's offset on the given day, since a named zone's offset varies by date.
   private static func local(_ zone: Zone, _ value: Temporal, _ day: Int) -> Zone {
     guard let name = zone.name else { return zone }
     return Zone.named(name, day: day, nanoseconds: value.nanoseconds ?? 0) ?? zone
   }
 }
 
-/// What clocks of a zone show at a moment.
+/// A local date and time together with its zone.
 private struct Moment {
   var day: Int
   var nanoseconds: Int64

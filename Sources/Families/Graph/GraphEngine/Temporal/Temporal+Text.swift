@@ -1,8 +1,8 @@
 import DateTime
 
-/// How temporal values are written, and what is asked of them.
+/// Formatting and component access for temporal values.
 extension Temporal {
-  /// ISO 8601 as cypher-shell shows it: seconds are left out where there are none.
+  /// ISO 8601 as cypher-shell prints it, which omits zero seconds.
   var text: String { text(alwaysSeconds: false) }
 
   /// - Parameter alwaysSeconds: true for the form that `toString()` returns.
@@ -27,7 +27,7 @@ extension Temporal {
     return text + ":" + twoDigits(seconds % 60) + fraction(nanos)
   }
 
-  /// `.5`, without zeros at its end; nothing for 0.
+  /// Fractional seconds without trailing zeros, such as `.5`; empty for 0.
   static func fraction(_ nanoseconds: Int) -> String {
     guard nanoseconds != 0 else { return "" }
     var digits = String("\(1_000_000_000 + nanoseconds)".dropFirst())
@@ -35,10 +35,10 @@ extension Temporal {
     return "." + digits
   }
 
-  /// A part by its name, in any case: `d.year`, `d.epochmillis`.
+  /// The component with the given case-insensitive name: `d.year`, `d.epochmillis`.
   subscript(name: String) -> GraphValue? { part(name) ?? part(name.lowercased()) }
 
-  /// - Parameter name: in lower case.
+  /// - Parameter name: the component's name in lowercase.
   private func part(_ name: String) -> GraphValue? {
     if case .duration(let duration) = self { return duration[name].map { .integer(Int64($0)) } }
     if let day, let value = Self.part(name, ofDay: day) { return .integer(Int64(value)) }

@@ -2,8 +2,8 @@ import DateTime
 import EngineAPI
 
 extension Temporal {
-  /// `date.truncate('month', d, {day: 5})`: everything below a unit is as small as can be, but for
-  /// what the map says.
+  /// Implements `date.truncate('month', d, {day: 5})`: resets every component smaller than `unit`
+  /// to its minimum, then applies the overrides in `map`.
   static func truncate(
     _ value: Temporal, to unit: String, as kind: Kind, with map: GraphMap, defaultZone: Zone
   ) throws(EngineError) -> Temporal {
@@ -38,7 +38,8 @@ extension Temporal {
     "millisecond": 1_000_000, "microsecond": 1000,
   ]
 
-  /// A smaller part that is said anew leaves the larger ones: `millisecond` with `{nanosecond: 2}`.
+  /// Overriding a smaller sub-second field keeps the larger ones, as when truncating to
+  /// `millisecond` with `{nanosecond: 2}`.
   private static func keepingFraction(
     of time: Int64, unitSize: Int64, in map: GraphMap
   ) -> GraphMap {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A value of time.
+/// A Cypher temporal value.
 ///
 /// | kind | has a day | has a time | has a zone |
 /// | --- | --- | --- | --- |
@@ -10,7 +10,7 @@ import EngineAPI
 /// | `localDateTime` | yes | yes | |
 /// | `dateTime` | yes | yes | yes |
 ///
-/// and a duration, which is none of these.
+/// A value can also be a duration, which has none of these components.
 enum Temporal: Equatable, Sendable {
   /// Days since 1970-01-01.
   case date(Int)
@@ -28,7 +28,7 @@ enum Temporal: Equatable, Sendable {
     var hasTime: Bool { self != .date }
     var hasZone: Bool { self == .time || self == .dateTime }
 
-    /// The function that makes one.
+    /// The name of the Cypher function that constructs this kind.
     var name: String {
       switch self {
       case .date: "date"
@@ -40,14 +40,14 @@ enum Temporal: Equatable, Sendable {
     }
   }
 
-  /// How far a place's clock is ahead of UTC, and the place if it was named.
+  /// A UTC offset, and the time zone's name if one was given.
   struct Zone: Equatable, Sendable {
     var name: String?
     var offsetSeconds: Int
 
     static let utc = Zone(name: nil, offsetSeconds: 0)
 
-    /// `+01:00`, `Z`
+    /// The offset in ISO 8601 form: `+01:00` or `Z`.
     var offsetText: String {
       if offsetSeconds == 0 { return "Z" }
       let seconds = abs(offsetSeconds)
@@ -108,7 +108,7 @@ enum Temporal: Equatable, Sendable {
     }
   }
 
-  /// Puts parts together; those that the kind has not are left out.
+  /// Builds a value from its components, ignoring those that the kind does not have.
   init(_ kind: Kind, day: Int, nanoseconds: Int64, zone: Zone) {
     self =
       switch kind {
@@ -120,16 +120,16 @@ enum Temporal: Equatable, Sendable {
       }
   }
 
-  /// Seconds since 1970 in UTC, and nanoseconds.
+  /// Converts a zoned date and time to Unix seconds and nanoseconds.
   static func instant(_ day: Int, _ nanoseconds: Int64, _ zone: Zone) -> (seconds: Int, nanos: Int)
   {
     let (seconds, nanos) = nanoseconds.quotientAndRemainder(dividingBy: nanosecondsPerSecond)
     return (day * secondsPerDay + Int(seconds) - zone.offsetSeconds, Int(nanos))
   }
 
-  // Order.
+  // Ordering.
 
-  /// The place of the kind among temporal values in ORDER BY.
+  /// The rank of this kind among temporal types in ORDER BY.
   var rank: Int {
     switch self {
     case .dateTime: 0
@@ -141,14 +141,14 @@ enum Temporal: Equatable, Sendable {
     }
   }
 
-  /// What `<` sees; nil for values of two kinds, and for durations, which have no order.
+  /// Compares as `<` does; nil for different kinds and for durations, which are not comparable.
   static func relation(_ a: Temporal, _ b: Temporal) -> GraphValue.Relation? {
     guard a.rank == b.rank, a.rank < 5 else { return nil }
     let order = compare(a, b)
     return order < 0 ? .less : order == 0 ? .equal : .greater
   }
 
-  /// The order of two values of one kind.
+  /// Compares two values of the same kind for sorting.
   static func compare(_ a: Temporal, _ b: Temporal) -> Int {
     let (first, second) = (a.orderNumbers, b.orderNumbers)
     if first != second { return first.lexicographicallyPrecedes(second) ? -1 : 1 }
@@ -156,7 +156,7 @@ enum Temporal: Equatable, Sendable {
     return one == other ? 0 : one < other ? -1 : 1
   }
 
-  /// Numbers that are in the order of the values.
+  /// A sort key that is compared lexicographically.
   private var orderNumbers: [Int] {
     switch self {
     case .date(let day): return [day]
@@ -172,14 +172,14 @@ enum Temporal: Equatable, Sendable {
     }
   }
 
-  /// Equal for equal values, and in their order.
+  /// Appends an order-preserving key. Equal values have equal keys.
   func appendKey(to bytes: inout [UInt8]) {
     bytes.append(UInt8(rank))
     for number in orderNumbers { OrderedEncoding.append(Int64(number), to: &bytes) }
     OrderedEncoding.append((zone?.name ?? "").utf8, to: &bytes)
   }
 
-  // The disk.
+  // On-disk encoding.
 
   func appendStored(to bytes: inout [UInt8]) {
     bytes.append(UInt8(rank))

@@ -1,11 +1,11 @@
 import DateTime
 import EngineAPI
 
-/// Makes temporal values of maps: `date({year: 1984, week: 10})`, `time({time: other, second:
+/// Builds temporal values from maps: `date({year: 1984, week: 10})`, `time({time: other, second:
 /// 42})`.
 ///
-/// What a map does not say comes from the value that it selects from, else it is the first of its
-/// kind. Of a year, a part may be left out only if all smaller ones are.
+/// An omitted field comes from the base value, or else defaults to its minimum. Without a base
+/// value, a field may be omitted only if all smaller ones are too.
 struct TemporalBuilder {
   let kind: Temporal.Kind
   let map: TemporalFields
@@ -17,7 +17,7 @@ struct TemporalBuilder {
   private var hasBaseDay = false
   private var hasBaseTime = false
 
-  /// - Throws: `ArgumentError` for parts that make no such value.
+  /// - Throws: `ArgumentError` if the fields do not form a valid value.
   static func build(
     _ kind: Temporal.Kind, from map: GraphMap, defaultZone: Temporal.Zone
   ) throws(EngineError) -> Temporal {
@@ -26,7 +26,7 @@ struct TemporalBuilder {
     return try builder.finish()
   }
 
-  /// What truncating has left, with some parts said anew.
+  /// Applies the overrides in `map` to a truncated value.
   static func adjust(
     _ base: Temporal, as kind: Temporal.Kind, with map: GraphMap, defaultZone: Temporal.Zone
   ) throws(EngineError) -> Temporal {
@@ -71,7 +71,7 @@ struct TemporalBuilder {
     return base
   }
 
-  /// `epochSeconds` and `epochMillis` say a whole moment.
+  /// The instant given by `epochSeconds` or `epochMillis`; nil if the map has neither.
   private func moment() throws(EngineError) -> Temporal? {
     guard kind == .dateTime, let value = map["epochSeconds"] ?? map["epochMillis"] else {
       return nil
@@ -91,8 +91,8 @@ struct TemporalBuilder {
     return zone
   }
 
-  /// Takes parts over from other values. A time that knows its zone is moved to the one that is
-  /// asked for; one that does not is taken as it stands.
+  /// Copies components from the base values. A zoned time is converted to the requested zone; a
+  /// local time is used unchanged.
   private mutating func selectBases() throws(EngineError) {
     var whole = try moment()
     if whole == nil { whole = try base("datetime") }
@@ -118,7 +118,7 @@ struct TemporalBuilder {
       return
     }
     if whole == nil, kind.hasDay, let name = old.name {
-      // The time is taken over to another day, on which clocks may be set otherwise.
+      // The time moves to another date, on which the zone may have a different offset.
       old =
         Temporal.Zone.named(name, day: try composeDay(), nanoseconds: nanoseconds) ?? old
     }
@@ -141,7 +141,7 @@ struct TemporalBuilder {
     return Temporal(kind, day: day, nanoseconds: nanoseconds, zone: zone).normalized
   }
 
-  // Days.
+  // Date fields.
 
   private func composeDay() throws(EngineError) -> Int {
     let date = CivilDate(daysSince1970: day)
@@ -192,7 +192,7 @@ struct TemporalBuilder {
     return date.isValid ? date.daysSince1970 : nil
   }
 
-  // Times.
+  // Time fields.
 
   private func composeTime() throws(EngineError) -> Int64 {
     let (hour, minute, second) = (try field("hour"), try field("minute"), try field("second"))
@@ -220,8 +220,8 @@ struct TemporalBuilder {
     a.indices.map { (a[$0], b[$0], c[$0]) }
   }
 
-  /// Milliseconds, microseconds and nanoseconds add up; each has room only for what the larger ones
-  /// leave. Nil if none of them is said.
+  /// Sums `millisecond`, `microsecond` and `nanosecond`. Each must be less than one of the next
+  /// larger unit given. Returns nil if none is given.
   private func composeFraction() throws(EngineError) -> Int? {
     let milli = try field("millisecond")
     let micro = try field("microsecond")

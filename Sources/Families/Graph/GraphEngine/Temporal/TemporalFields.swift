@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// The entries of a map such as `{year: 1984, week: 10}`, checked to belong together and to the
-/// kind of value that is built from them.
+/// The entries of a map such as `{year: 1984, week: 10}`, validated against each other and against
+/// the kind of value being built.
 struct TemporalFields {
-  /// The ways to name a day within a year, from the larger unit to the smaller one.
+  /// The alternative field sets that identify a day within a year, largest unit first.
   private static let calendars = [
     ["month", "day"], ["week", "dayOfWeek"], ["quarter", "dayOfQuarter"], ["ordinalDay"],
   ]
@@ -56,7 +56,7 @@ struct TemporalFields {
     if used.count > 1 { throw .argument("Cannot assign \(used[1]) together with \(used[0])") }
   }
 
-  /// Without a value to take it from, a larger unit must be given along with a smaller one.
+  /// Unless a base value supplies it, a larger unit is required whenever a smaller one is given.
   func require(_ larger: String, for smaller: String...) throws(EngineError) {
     guard map[larger] == nil, let name = first(of: smaller) else { return }
     throw .argument("\(name) cannot be specified without \(larger)")

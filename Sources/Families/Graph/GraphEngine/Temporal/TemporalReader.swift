@@ -34,12 +34,12 @@ enum TemporalReader {
     guard scanner.skip("["), scanner.rest.last == UInt8(ascii: "]") else { return nil }
     let name = String(decoding: scanner.rest.dropLast(), as: UTF8.self)
     var zone = Temporal.Zone.named(name, day: day, nanoseconds: nanoseconds)
-    // In the hour that a clock shows twice, the offset says which one is meant.
+    // When a DST change repeats an hour, the offset resolves the ambiguity.
     if let offset { zone?.offsetSeconds = offset }
     return zone
   }
 
-  /// A zone by itself: `+01:00` or `Europe/Paris`.
+  /// Parses a standalone zone: `+01:00` or `Europe/Paris`.
   static func zone(_ text: [UInt8], day: Int, nanoseconds: Int64) -> Temporal.Zone? {
     var scanner = DateScanner(text[...])
     return zone(&scanner, day, nanoseconds)
@@ -48,8 +48,8 @@ enum TemporalReader {
 }
 
 extension Temporal.Zone {
-  /// The offset that a place's clocks have when they show a time.
-  /// - Returns: nil if there is no such place.
+  /// Looks up a named zone and its offset at a local time.
+  /// - Returns: nil if the zone name is unknown.
   static func named(_ name: String, day: Int, nanoseconds: Int64) -> Temporal.Zone? {
     // Neo4j reads `America/Los Angeles` as `America/Los_Angeles`.
     let spelled =
@@ -59,7 +59,7 @@ extension Temporal.Zone {
     return Temporal.Zone(name: name, offsetSeconds: rules.secondsEast(atLocalSeconds: local))
   }
 
-  /// This place's offset at a moment in UTC.
+  /// This zone with the offset that applies at the given Unix time.
   func at(unixSeconds: Int) -> Temporal.Zone {
     guard let name, let rules = TimeZoneTable.zone(named: name)?.rules else { return self }
     return Temporal.Zone(

@@ -26,7 +26,7 @@ extension GraphTransaction {
 }
 
 extension GraphStore {
-  /// - Parameter who: the entity, as messages call it.
+  /// - Parameter entityDescription: the entity's description in error messages.
   func check(
     _ properties: PropertyList, _ number: UInt32, _ constraint: ConstraintDefinition,
     _ who: @autoclosure () -> String

@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Reverting the changes: permanently in a rollback, or temporarily while another session reads.
 extension GraphTransaction {
-  /// Brings entities to given states, and tells how they were.
+  /// Sets entities to the given states and returns their previous states.
   private func exchange(
     _ nodes: [UInt32: NodeState?], _ relationships: [UInt32: RelationshipState?]
   ) -> (nodes: [UInt32: NodeState?], relationships: [UInt32: RelationshipState?]) {
@@ -12,8 +12,8 @@ extension GraphTransaction {
     for number in relationships.keys {
       relationshipsNow[number] = .some(state(of: RelationshipID(number: number)))
     }
-    // Relationships go before their nodes and come after them.
-    // A node's links are sorted by number, so in this order its list changes at its end.
+    // Remove relationships before their nodes and restore them afterward. Adjacency lists are
+    // sorted by ID, so this order changes each list only at its end.
     let numbers = relationships.keys.sorted()
     for number in numbers.reversed() { store.remove(RelationshipID(number: number)) }
     for (number, state) in nodes {
@@ -33,7 +33,7 @@ extension GraphTransaction {
     return (nodesNow, relationshipsNow)
   }
 
-  /// How all that was touched was; nil for what was not there.
+  /// The before-image of every changed entity; nil for one that did not exist.
   private var statesBefore:
     (nodes: [UInt32: NodeState?], relationships: [UInt32: RelationshipState?])
   {
@@ -57,8 +57,8 @@ extension GraphTransaction {
     settle()
   }
 
-  /// Runs something that must not see the changes.
-  /// - Parameter budget: is asked for the memory of a copy; nil if no copy may be made.
+  /// Runs `body` with this transaction's changes hidden.
+  /// - Parameter budget: charged for the memory of a copy; nil to forbid copying.
   func aside<Result, Failure>(
     copyingWithin budget: StatementBudget? = nil, _ body: () throws(Failure) -> Result
   ) throws(Failure) -> Result {

@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// What a session has changed and not committed.
+/// A session's uncommitted changes.
 ///
-/// Changes are made in the graph at once; beside them stands how each entity was before. So taking
-/// back is putting back, and a commit writes down how each of them is now.
+/// Changes are applied to the graph in place, and the transaction keeps each entity's before-image.
+/// A rollback restores the before-images; a commit logs each changed entity's current state.
 ///
-/// One transaction at a time may write. While others read, it is set aside: what it has changed is
-/// put back for the time of their statement. Once that has cost as much as copying the graph,
-/// readers get a copy of the committed graph instead.
+/// Only one transaction may write at a time. While another session reads, the changes are reverted
+/// for the duration of its statement. Once reverting has cost as much as copying the graph, readers
+/// get a copy of the committed graph instead.
 final class GraphTransaction {
   struct NodeState {
     var labelSet: UInt32
@@ -21,7 +21,7 @@ final class GraphTransaction {
     var properties: [Property]
   }
 
-  /// What the answer to a statement says of its changes.
+  /// The update counters reported in a statement's result.
   struct Counts: Equatable {
     var nodesCreated = 0
     var nodesDeleted = 0
@@ -34,16 +34,16 @@ final class GraphTransaction {
 
   let store: GraphStore
   var counts = Counts()
-  /// What it had counted when it last committed.
+  /// The counters as of the last commit.
   private(set) var settledCounts = Counts()
-  /// How entities were that were there before and have been touched.
+  /// Before-images of the existing nodes that this transaction has modified.
   private(set) var nodesBefore: [UInt32: NodeState] = [:]
   private(set) var relationshipsBefore: [UInt32: RelationshipState] = [:]
-  /// The numbers that were free before the first change: what has one from here on is new. Nil
-  /// while nothing has changed.
+  /// The first free IDs before the first change; entities with these or higher IDs are new. Nil if
+  /// nothing has changed.
   private(set) var firstNew: (node: Int, relationship: Int)?
-  /// Where it may commit what there is so far, for CALL { … } IN TRANSACTIONS: nil where the user
-  /// has opened it, as then all is committed together.
+  /// The database that batches of `CALL { … } IN TRANSACTIONS` commit to. Nil for an explicit
+  /// transaction, which commits all its changes together.
   private let database: GraphDatabase?
   /// The entities that were written since the constraints were last checked, if there are any
   /// constraints. An entity may be listed several times.
@@ -57,7 +57,7 @@ final class GraphTransaction {
     self.database = database
   }
 
-  /// A statement counts its own changes.
+  /// Resets the update counters, which are per statement.
   func beginStatement() { (counts, settledCounts) = (Counts(), Counts()) }
 
   private func begin() -> (node: Int, relationship: Int) {
@@ -74,10 +74,11 @@ final class GraphTransaction {
     return newCount + nodesBefore.count + relationshipsBefore.count
   }
 
-  /// The memory that must stay free for a rollback, about.
+  /// The approximate memory that must stay free for a rollback.
   var undoSizeBytes: Int { 160 * changeCount }
 
-  /// Long texts and lists were written. Many entities may share one, but the log repeats it.
+  /// Whether long strings or lists were written. Many entities may share one in memory, but the log
+  /// stores a copy for each.
   private var hasLargeValues = false
 
   private func note(_ properties: [Property]) {
@@ -103,7 +104,7 @@ final class GraphTransaction {
     try budget.checkLimits(taking: 3 * sizeBytes)
   }
 
-  /// What was touched, in order; some of it may be gone.
+  /// The IDs of all modified, created and deleted nodes, in ascending order.
   private var changedNodes: [UInt32] {
     nodesBefore.keys.sorted()
       + (firstNew.map { ($0.node..<store.nextNode).map { UInt32($0) } } ?? [])
@@ -124,7 +125,7 @@ final class GraphTransaction {
     try commitPartIfOwn()
   }
 
-  /// Whether it may commit before its statement ends.
+  /// Whether the transaction may commit batches before its statement ends.
   var commitsParts: Bool { database != nil }
 
   func commitPartIfOwn() throws(EngineError) {
@@ -133,7 +134,7 @@ final class GraphTransaction {
     try database.commit(self)
   }
 
-  /// Forgets what was before: it is committed.
+  /// Discards the before-images after a commit.
   func settle() {
     nodesBefore = [:]
     relationshipsBefore = [:]
@@ -144,8 +145,8 @@ final class GraphTransaction {
     settledCounts = counts
   }
 
-  /// Settles the changes, and returns a transaction that can still roll them back after all later
-  /// changes have been rolled back.
+  /// Marks the changes as committed, and returns a transaction that can still roll them back after
+  /// all later changes have been rolled back.
   func detachChanges() -> GraphTransaction {
     let detached = GraphTransaction(store)
     detached.nodesBefore = nodesBefore
@@ -155,7 +156,7 @@ final class GraphTransaction {
     return detached
   }
 
-  // States.
+  // Before-images.
 
   func state(of id: NodeID) -> NodeState? {
     guard store.isThere(id) else { return nil }
@@ -184,14 +185,15 @@ final class GraphTransaction {
     relationshipsBefore[id.number] = state(of: id)
   }
 
-  /// What a commit writes down: how all that was touched is now.
+  /// The log record for a commit: the current state of every changed entity.
   var record: [UInt8] {
     var bytes: [UInt8] = []
     let relationships = changedRelationships.map { RelationshipID(number: $0) }
     let nodes = changedNodes.map { NodeID(number: $0) }
     bytes.reserveCapacity(24 * relationships.count + 64 * nodes.count)
     let firstNew = firstNew ?? (.max, .max)
-    // Relationships go before their nodes and come after them. What came and went leaves no trace.
+    // Relationships are deleted before their nodes and created after them. Entities that were
+    // created and then deleted are not logged.
     for id in relationships where !store.isThere(id) && id.number < firstNew.relationship {
       store.appendChange(of: id, to: &bytes)
     }
@@ -200,7 +202,7 @@ final class GraphTransaction {
     for id in nodes where !store.isThere(id) && id.number < firstNew.node {
       store.appendChange(of: id, to: &bytes)
     }
-    // But its number is not given out again.
+    // The IDs of such entities must still never be reused.
     let isLastGone =
       nodes.last.map { !store.isThere($0) && $0.number >= firstNew.node } == true
       || relationships.last.map { !store.isThere($0) && $0.number >= firstNew.relationship } == true
@@ -211,7 +213,7 @@ final class GraphTransaction {
     return bytes
   }
 
-  // Changes.
+  // Mutations.
 
   func createNode(labelSet: UInt32, properties: [Property]) throws(EngineError) -> NodeID {
     guard store.nextNode < Int(VirtualGraph.firstNumber) else {
@@ -262,7 +264,7 @@ final class GraphTransaction {
     guard store.isThere(id) else { return }
     let index = Int(id.number)
     for column in [store.outgoing, store.incoming] {
-      // From the last to the first: no gap has to be closed.
+      // Delete from the end of the list, so that no links have to be moved.
       for relationship in column[index].links.map(\.relationship).reversed() {
         try delete(RelationshipID(number: relationship))
       }

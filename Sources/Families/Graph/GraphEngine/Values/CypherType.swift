@@ -54,7 +54,7 @@ struct CypherType: Equatable, Sendable {
     (self.members, self.isNullable) = (members, isNullable)
   }
 
-  /// - Parameter kind: `.list` stands for `LIST<ANY>`.
+  /// - Parameter kind: `.list` means `LIST<ANY>`.
   init(_ kind: Kind, isNullable: Bool = true) {
     let member = Member(kind: kind, elements: kind == .list ? [CypherType(.any)] : [])
     self.init(members: [member], isNullable: isNullable)
@@ -103,7 +103,7 @@ struct CypherType: Equatable, Sendable {
       && other.members.allSatisfy { member in members.contains { $0.includes(member) } }
   }
 
-  /// The values of this type that a property can hold, as a type that a constraint may have.
+  /// The part of this type that a property can store, in a form that a constraint accepts.
   var storablePart: CypherType {
     let storable = Self.propertyValue.members.filter { member in
       members.contains { $0.includes(member) }
@@ -130,7 +130,7 @@ struct CypherType: Equatable, Sendable {
 }
 
 extension CypherType.Kind {
-  /// Nil for null.
+  /// The kind of a value; nil for null.
   fileprivate init?(of value: GraphValue) {
     switch value {
     case .null: return nil

@@ -1,4 +1,4 @@
-/// Short forms for the values that procedures return.
+/// Convenience constructors for the values that procedures return.
 extension GraphValue {
   static func count(_ count: Int) -> GraphValue { .integer(Int64(count)) }
 

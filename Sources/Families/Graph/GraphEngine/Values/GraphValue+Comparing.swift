@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Equality and order. Each exists twice: as an expression sees it, where null is unknown, and as
-/// DISTINCT and ORDER BY need it, where every two values compare.
+/// Equality and ordering. Each has two forms: three-valued logic for expressions, where null is
+/// unknown, and a total order for DISTINCT and ORDER BY.
 extension GraphValue {
-  /// `a = b`; nil if that is not known.
+  /// Evaluates `a = b` in three-valued logic; nil means unknown.
   static func equals(_ a: GraphValue, _ b: GraphValue) -> Bool? {
     switch (a, b) {
     case (.null, _), (_, .null): return nil
@@ -56,14 +56,14 @@ extension GraphValue {
     return isKnown ? true : nil
   }
 
-  /// What `<`, `<=`, `>` and `>=` see.
+  /// The result of comparing two values with `<`, `<=`, `>` or `>=`.
   enum Relation {
     case less, equal, greater
-    /// Of a number and NaN: nothing but `<>` holds.
+    /// One operand is NaN, so only `<>` is true.
     case unordered
   }
 
-  /// How two values of the same kind relate; nil if that is not known, or they are of two kinds.
+  /// Compares two values of the same type; nil if the result is unknown or the types differ.
   static func relation(_ a: GraphValue, _ b: GraphValue) -> Relation? {
     switch (a, b) {
     case (.integer(let a), .integer(let b)): return order(a, b)
@@ -97,7 +97,7 @@ extension GraphValue {
     a == b ? .equal : a.lexicographicallyPrecedes(b) ? .less : .greater
   }
 
-  /// Exact where a double can't hold the integer.
+  /// Compares an integer with a float exactly, even if a double cannot represent the integer.
   private static func order(_ integer: Int64, _ float: Double) -> Relation {
     if float.isNaN { return .unordered }
     if float >= 9_223_372_036_854_775_808 { return .less }
@@ -107,9 +107,9 @@ extension GraphValue {
     return order(Double(whole), float)
   }
 
-  // Every two values.
+  // The total order.
 
-  /// The place of a kind among all kinds: maps first, null last.
+  /// The rank of the value's type in the global sort order: maps first, null last.
   private var rank: Int {
     switch self {
     case .map: 0
@@ -126,10 +126,10 @@ extension GraphValue {
     }
   }
 
-  /// Whether `a` comes before `b` in ascending order. Any two values have one.
+  /// Whether `a` sorts before `b` in ascending order. Defined for any two values.
   static func precedes(_ a: GraphValue, _ b: GraphValue) -> Bool { compare(a, b) < 0 }
 
-  /// Below 0 if `a` comes first, 0 if the two are the same to ORDER BY and DISTINCT.
+  /// Negative if `a` sorts first, and 0 if ORDER BY and DISTINCT treat the values as equal.
   static func compare(_ a: GraphValue, _ b: GraphValue) -> Int {
     switch (a, b) {
     case (.integer(let a), .integer(let b)): return a < b ? -1 : a == b ? 0 : 1

@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// Values as bytes: for grouping and indexes, where equal values have equal bytes, and for the
-/// disk, where they come back as they were.
+/// Two binary encodings: keys for grouping and indexes, where equal values have equal bytes, and a
+/// lossless format for the disk.
 extension GraphValue {
   private enum Tag: UInt8 {
     case list = 1, map, node, relationship, path, point, temporal, text, boolean, number
     case notANumber, null, end
   }
 
-  /// Appends bytes that are equal for values that DISTINCT takes for one, and that are in the order
-  /// of ``compare(_:_:)`` for numbers, texts, booleans and temporal values.
+  /// Appends a key that is equal for values that DISTINCT treats as the same. For numbers, strings,
+  /// Booleans and temporal values, keys sort like ``compare(_:_:)``.
   func appendKey(to bytes: inout [UInt8]) {
     switch self {
     case .null: bytes.append(Tag.null.rawValue)
@@ -20,8 +20,8 @@ extension GraphValue {
       bytes.append(Tag.number.rawValue)
       let rounded = Double(value)
       OrderedEncoding.append(rounded, to: &bytes)
-      // What the double has lost, so that large integers stay apart.
-      // The largest integers round to 2^63, which wraps to `min`.
+      // Append the rounding error so that large integers stay distinct. The largest integers round
+      // to 2^63, which wraps to `min`.
       let back = Int64(exactly: rounded) ?? .min
       OrderedEncoding.append(value &- back, to: &bytes)
     case .float(let value):
@@ -73,7 +73,7 @@ extension GraphValue {
   /// Whether this key and all greater ones are in the order of ``compare(_:_:)``.
   static func isOrdered(key: [UInt8]) -> Bool { key[0] >= Tag.temporal.rawValue }
 
-  // The disk. Only what a property may hold gets there.
+  // On-disk encoding. It covers only the types that a property can hold.
 
   fileprivate enum StoredKind: UInt8 {
     case null, no, yes, integer, float, text, list, temporal, point, bytes
@@ -142,7 +142,7 @@ extension GraphValue {
 }
 
 extension StoredValue {
-  /// As ``GraphValue/appendStored(to:)`` does.
+  /// Appends the same encoding as ``GraphValue/appendStored(to:)``.
   func appendStored(to bytes: inout [UInt8]) {
     guard kind == .shortText else { return value.appendStored(to: &bytes) }
     bytes.append(GraphValue.StoredKind.text.rawValue)

@@ -1,13 +1,13 @@
-/// A value of Cypher.
+/// A Cypher value.
 ///
-/// Whatever takes more than eight bytes lies elsewhere, so that a value fits into two words and
-/// rows are copied fast.
+/// Payloads larger than eight bytes are stored on the heap, so a value fits in two words and rows
+/// are cheap to copy.
 enum GraphValue: Sendable {
   case null
   case boolean(Bool)
   case integer(Int64)
   case float(Double)
-  /// UTF-8.
+  /// A string as UTF-8 bytes.
   case text([UInt8])
   case list([GraphValue])
   /// A byte array from a driver. Expressions treat it as a list of integers; see ``unpacked``.
@@ -23,12 +23,12 @@ enum GraphValue: Sendable {
 
   var isNull: Bool { if case .null = self { true } else { false } }
 
-  /// The list of integers that a byte array stands for; any other value is returned unchanged.
+  /// Converts a byte array to a list of integers. Any other value is returned unchanged.
   var unpacked: GraphValue {
     if case .bytes(let bytes) = self { .list(bytes.map { .integer(Int64($0)) }) } else { self }
   }
 
-  /// What Neo4j calls the type in its messages.
+  /// The type's name in Neo4j's error messages.
   var typeName: String {
     switch self {
     case .null: "Null"
@@ -52,21 +52,21 @@ enum GraphValue: Sendable {
   }
 }
 
-/// The number of a node, given out once.
+/// A node's ID. IDs are not reused.
 struct NodeID: Hashable, Comparable, Sendable {
   var number: UInt32
 
   static func < (a: NodeID, b: NodeID) -> Bool { a.number < b.number }
 }
 
-/// The number of a relationship, given out once.
+/// A relationship's ID. IDs are not reused.
 struct RelationshipID: Hashable, Comparable, Sendable {
   var number: UInt32
 
   static func < (a: RelationshipID, b: RelationshipID) -> Bool { a.number < b.number }
 }
 
-/// Names with values, in the order in which they were given.
+/// A map from strings to values that preserves insertion order.
 struct GraphMap: Sendable {
   struct Entry: Sendable {
     var name: String
@@ -77,7 +77,7 @@ struct GraphMap: Sendable {
 
   subscript(name: String) -> GraphValue? { entries.first { $0.name == name }?.value }
 
-  /// Sets a value; the last one of a name counts.
+  /// Sets the value for a key, replacing any existing value.
   mutating func set(_ name: String, _ value: GraphValue) {
     if let index = entries.firstIndex(where: { $0.name == name }) {
       entries[index].value = value
@@ -87,9 +87,9 @@ struct GraphMap: Sendable {
   }
 }
 
-/// Nodes and relationships in turn, as they follow each other.
+/// A path: an alternating sequence of nodes and relationships.
 struct GraphPath: Sendable, Equatable {
-  /// `node, relationship, node, …`: an odd count.
+  /// The IDs in the order `node, relationship, node, …`. The count is always odd.
   private(set) var numbers: [UInt32]
 
   init(from node: NodeID) { numbers = [node.number] }
@@ -101,7 +101,7 @@ struct GraphPath: Sendable, Equatable {
     numbers.append(node.number)
   }
 
-  /// How many relationships it has.
+  /// The number of relationships in the path.
   var length: Int { numbers.count / 2 }
 
   var nodes: [NodeID] {

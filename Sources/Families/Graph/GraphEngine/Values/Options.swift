@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Reads a configuration map, and refuses every key that was not read.
+/// Reads a configuration map and rejects any key that was not read.
 ///
 /// Invariants:
 /// 1. An instance exists only inside ``read(_:of:ignoringCase:unknownKey:_:)``, so no caller can
@@ -13,7 +13,7 @@ final class Options {
   let owner: String
   private let ignoresCase: Bool
   private var unread: [GraphMap.Entry]
-  /// The keys that the owner asked for, from which a hint suggests a spelling.
+  /// The keys that the owner requested, used to suggest a spelling in errors.
   private var requested: [String] = []
 
   private init(_ map: GraphMap, owner: String, ignoresCase: Bool) {
@@ -146,12 +146,12 @@ final class Options {
   /// The types of options that have no effect.
   enum Kind { case boolean, integer, text, list, map }
 
-  /// Refuses keys that Neo4j has and Loupe lacks, so that the error does not call them unknown.
+  /// Rejects keys that Neo4j supports and Loupe does not, so the error does not call them unknown.
   func refuse(_ keys: String...) throws(EngineError) {
     for key in keys where value(key) != nil { throw .unsupported("`\(key)` in \(owner)") }
   }
 
-  /// Reads a switch of which Loupe implements one position, and refuses the other.
+  /// Reads a Boolean option of which Loupe implements only one value, and rejects the other.
   func accept(_ key: String, onlyAs supported: Bool) throws(EngineError) {
     guard try boolean(key) == !supported else { return }
     throw .unsupported("`\(key): \(!supported)` in \(owner)")
@@ -183,8 +183,8 @@ final class Options {
 }
 
 extension Options {
-  /// Reads the configuration of an APOC procedure. APOC accepts keys that it does not know, so
-  /// these cause a warning. `body` must read or refuse every key that APOC documents.
+  /// Reads the configuration of an APOC procedure. APOC accepts unknown keys, so they only cause a
+  /// warning. `body` must read or reject every key that APOC documents.
   static func readAPOC<Result>(
     _ value: GraphValue, of owner: String, _ context: QueryContext,
     _ body: (Options) throws(EngineError) -> Result

@@ -1,9 +1,9 @@
 import DataFormats
 import Geo
 
-/// A place, on a plane or on the earth.
+/// A spatial point in Cartesian or geographic coordinates.
 struct Point: Equatable, Sendable {
-  /// Systems of coordinates by their numbers (SRID).
+  /// A coordinate reference system. The raw value is its SRID.
   enum System: Int, Sendable {
     case wgs84 = 4326, wgs84With3D = 4979, cartesian = 7203, cartesianWith3D = 9157
 
@@ -29,7 +29,7 @@ struct Point: Equatable, Sendable {
   private static let earthRadiusMeters = 6_378_140.0
 
   var system: System
-  /// `x, y` or longitude and latitude in degrees, and a height.
+  /// `x, y`, or longitude and latitude in degrees, followed by an optional height.
   var coordinates: [Double]
 
   subscript(name: String) -> GraphValue? {
@@ -47,7 +47,8 @@ struct Point: Equatable, Sendable {
     }
   }
 
-  /// Metres on the earth, else in the units of the plane; nil between two systems.
+  /// The distance in meters for geographic points, else in coordinate units; nil if the systems
+  /// differ.
   func distance(to other: Point) -> Double? {
     guard system == other.system else { return nil }
     guard system.isGeographic else {
@@ -69,7 +70,7 @@ struct Point: Equatable, Sendable {
       : a.system.rawValue < b.system.rawValue
   }
 
-  /// `point({x: 1.0, y: 2.0, crs: 'cartesian'})`
+  /// The point as Cypher text: `point({x: 1.0, y: 2.0, crs: 'cartesian'})`.
   var text: String {
     let names = system.isGeographic ? ["longitude", "latitude", "height"] : ["x", "y", "z"]
     let parts = zip(names, coordinates).map { "\($0): \(JavaNumber.text($1))" }

@@ -1,14 +1,14 @@
 import DataFormats
 import EngineAPI
 
-/// Values as text.
+/// Formats values as text.
 enum ValueText {
   /// The result of `toString()`, in which a time always has seconds.
   static func converted(_ value: GraphValue) -> String {
     if case .temporal(let value) = value { value.text(alwaysSeconds: true) } else { plain(value) }
   }
 
-  /// Without quotes.
+  /// A value as text, without quotes around a string.
   static func plain(_ value: GraphValue) -> String {
     switch value {
     case .boolean(let value): value ? "true" : "false"
@@ -21,7 +21,7 @@ enum ValueText {
     }
   }
 
-  /// A literal of Cypher. Of nodes and relationships, the numbers alone.
+  /// A value as a Cypher literal. Nodes and relationships show only their IDs.
   static func text(of value: GraphValue) -> String {
     var writer = ValueWriter(store: nil)
     writer.write(value)
@@ -33,7 +33,7 @@ enum ValueText {
     value.ownSizeBytes > 1024 || value.isNested(deeperThan: 2) ? value.typeName : text(of: value)
   }
 
-  /// A name, in backticks if it needs them.
+  /// An identifier, quoted with backticks if necessary.
   static func name(_ name: String) -> String {
     let bytes = Array(name.utf8)
     let isPlain =
@@ -46,7 +46,7 @@ enum ValueText {
   }
 }
 
-/// Writes values as openCypher's literals: `(:Person {name: 'Ann'})`.
+/// Writes values as openCypher literals: `(:Person {name: 'Ann'})`.
 struct ValueWriter {
   let store: GraphStore?
   private(set) var bytes: [UInt8] = []

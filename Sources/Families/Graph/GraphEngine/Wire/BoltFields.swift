@@ -5,7 +5,7 @@ import EngineAPI
 ///
 /// **Source:** Neo4j documentation, "Bolt protocol": Message specification.
 package enum BoltFields {
-  /// PULL and DISCARD.
+  /// Reads the options of PULL and DISCARD.
   /// - Returns: the number of records, or -1 for all; and the result's ID.
   package static func stream(_ extra: Value) throws(EngineError) -> (count: Int64, id: Int64?) {
     try read(extra, of: "PULL or DISCARD") { (options) throws(EngineError) in
@@ -16,7 +16,7 @@ package enum BoltFields {
     }
   }
 
-  /// ROUTE. The routing context has the parameters of the driver's URL.
+  /// Reads a ROUTE message. The routing context holds the parameters of the driver's URL.
   package static func route(context: Value, extra: Value) throws(EngineError)
     -> (address: String?, policy: String?, database: String?)
   {
@@ -29,7 +29,7 @@ package enum BoltFields {
     }
   }
 
-  /// LOGON. Any user name and password are accepted.
+  /// Validates a LOGON message. Any user name and password are accepted.
   package static func checkLogOn(_ token: Value) throws(EngineError) {
     try read(token, of: "LOGON") { (options) throws(EngineError) in
       try options.acceptWithoutEffect("scheme", "principal", "credentials", "realm", as: .text)

@@ -5,16 +5,17 @@ import EngineAPI
 /// The stored form is three words: the query, and the parameters and options as PackStream maps.
 package struct CypherRequest: Request {
   package struct Options: Sendable {
-    /// Bolt 4.4: entities have no element IDs, and date-times count from local time.
+    /// Whether this is Bolt 4.4, where entities have no element IDs and date-times use local
+    /// seconds.
     var isLegacy = false
-    /// Date-times count from UTC although the version is 4.4.
+    /// Whether date-times use UTC seconds even though the version is 4.4.
     var usesUTC = false
     package var isReadOnly = false
     var timeoutMilliseconds: Int64?
     /// In a cluster, the transaction that the server must have applied before the request runs.
     package var requiredTransactionID = 0
 
-    /// For SHOW TRANSACTIONS.
+    /// Transaction metadata, which SHOW TRANSACTIONS displays.
     var metadata = GraphMap()
     /// From Bolt 5.2 on, HELLO sets these for the connection, and BEGIN or RUN may replace them.
     var hiddenSeverities: [String] = []

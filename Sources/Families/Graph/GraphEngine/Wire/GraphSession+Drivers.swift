@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Queries as drivers send them: parameters and answers keep their types.
+/// Runs queries sent by drivers, whose parameters and results keep their types.
 extension GraphSession {
   func execute(words: [[UInt8]]) throws(EngineError) -> Outcome {
     try execute(request: try CypherRequest(storedWords: words))
@@ -36,7 +36,7 @@ extension GraphSession {
     return try run(request.query, request.parameters)
   }
 
-  /// How a query would run.
+  /// The result of EXPLAIN, formatted for the prompt or for a driver.
   func outcome(of plan: PlanSnapshot) -> Outcome {
     packedForm == nil ? .plan(plan.figure()) : PackStreamResult(plan: plan).outcome
   }
@@ -51,7 +51,7 @@ extension GraphSession {
 }
 
 extension GraphAnswer {
-  /// The answer with what is remarked of its query, and the plan if that was asked for.
+  /// Encodes the result for a driver, with its notifications and the plan if one was requested.
   func packed(
     _ query: CompiledQuery, _ remarks: [GraphValue], hiding hidden: [String], plan: PlanSnapshot?
   ) -> Outcome {

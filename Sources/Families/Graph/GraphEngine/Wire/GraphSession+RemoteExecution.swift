@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// A real Neo4j gets `begin`, `commit`, `rollback`, `use` and a name, or `run`, a query and its
-/// parameters as PackStream. It answers a query with a list of PackStream values: the map that
-/// names the columns, a list for each row, and the map of the summary.
+/// Forwards statements to a real Neo4j server. A request is `begin`, `commit`, `rollback`, `use`
+/// with a name, or `run` with a query and its PackStream parameters. The response to a query is a
+/// list of PackStream values: a map with the column names, one list per row, and a summary map.
 extension GraphSession: RemoteExecution {
   func relay(_ statement: Span<UInt8>, parameters: Parameters, to server: any RemoteServer)
     throws(EngineError) -> Outcome
@@ -30,7 +30,7 @@ extension GraphSession: RemoteExecution {
     }
   }
 
-  /// Transactions are messages of the protocol, and no queries.
+  /// Recognizes transaction control statements, which Bolt sends as messages instead of queries.
   static func transactionWord(_ text: [UInt8]) -> ShellCommand? {
     let word = text.filter { !ASCII.isSpace($0) && $0 != UInt8(ascii: ";") }.map(ASCII.lowercased)
     return ["begin": .begin, "commit": .commit, "rollback": .rollBack][
@@ -88,7 +88,7 @@ extension GraphSession: RemoteExecution {
     return .rows(list)
   }
 
-  /// An operator a line, and those that it reads from below it.
+  /// Formats a plan with one operator per line and its inputs indented below it.
   private static func lines(ofPlan plan: GraphValue, depth: Int) -> String {
     guard case .map(let step) = plan else { return "" }
     var parts = [step["operatorType"].map(ValueText.plain) ?? ""]
@@ -107,7 +107,7 @@ extension GraphSession: RemoteExecution {
 }
 
 extension GraphTransaction.Counts {
-  /// - Parameter stats: a map, by the names that Neo4j has for the counts.
+  /// - Parameter stats: a map keyed by Neo4j's counter names.
   fileprivate init(_ stats: GraphValue?) {
     func count(_ name: String) -> Int {
       guard case .map(let map)? = stats, case .integer(let count)? = map[name] else { return 0 }

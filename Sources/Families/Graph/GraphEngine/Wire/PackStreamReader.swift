@@ -32,7 +32,7 @@ package struct PackStreamReader {
   }
 
   /// Reads a message field that belongs to the protocol, such as the options of RUN.
-  /// - Returns: null for an omitted field, and in place of each structure.
+  /// - Returns: null for an omitted field. Structures are replaced by null, too.
   package mutating func metadata() throws(EngineError) -> Value {
     func converted(_ value: GraphValue) -> Value {
       switch value {
@@ -79,7 +79,7 @@ package struct PackStreamReader {
     try take(MemoryLayout<Number>.size).reduce(0) { ($0 << 8) | Number(truncatingIfNeeded: $1) }
   }
 
-  /// The size that stands behind one of three markers.
+  /// Reads the 8-, 16- or 32-bit size that follows a marker.
   private mutating func size(_ marker: UInt8, from first: UInt8) throws(EngineError) -> Int {
     switch marker - first {
     case 0: Int(try number(UInt8.self))
@@ -115,7 +115,7 @@ package struct PackStreamReader {
 
   private mutating func list(_ count: Int, _ depth: Int) throws(EngineError) -> GraphValue {
     var values: [GraphValue] = []
-    // Each takes a byte or more, so no size asks for memory that was not sent.
+    // Each element takes at least one byte, so a forged count cannot cause a huge allocation.
     values.reserveCapacity(min(count, bytes.count - place))
     for _ in 0..<count { values.append(try value(depth: depth + 1)) }
     return .list(values)
@@ -135,7 +135,7 @@ package struct PackStreamReader {
     return .map(map)
   }
 
-  // Points and time.
+  // Spatial and temporal structures.
 
   private mutating func structure(_ count: Int, _ depth: Int) throws(EngineError) -> GraphValue {
     let tag = Unicode.Scalar(try number(UInt8.self))
@@ -158,7 +158,7 @@ package struct PackStreamReader {
     throw Self.fault("unknown structure tag \(tag)")
   }
 
-  /// A moment of the years that Neo4j knows, those of nine digits.
+  /// Whether a Unix time is roughly within Neo4j's range of nine-digit years.
   private static func isSecond(_ number: Int) -> Bool { number.magnitude < 1 << 55 }
 
   private static func isTime(_ nanoseconds: Int) -> Bool {
@@ -169,7 +169,7 @@ package struct PackStreamReader {
     abs(offsetSeconds) > 18 * 3600 ? nil : .init(name: nil, offsetSeconds: offsetSeconds)
   }
 
-  /// - Returns: nil unless the parts are those of a known structure.
+  /// - Returns: nil unless the tag and fields match a known structure.
   private static func value(
     _ tag: Unicode.Scalar, _ numbers: [Int], _ coordinates: [Double], _ name: [UInt8]
   ) -> GraphValue? {
@@ -194,8 +194,8 @@ package struct PackStreamReader {
     }
   }
 
-  /// - Parameter numbers: seconds since 1970 by the clock of the zone, or in UTC; nanoseconds; and
-  ///   how far the zone is ahead, if it has no name.
+  /// - Parameter numbers: seconds since 1970 in local time or UTC, nanoseconds, and the UTC offset
+  ///   if the zone has no name.
   private static func moment(_ tag: Unicode.Scalar, _ numbers: [Int], _ name: String)
     -> GraphValue?
   {

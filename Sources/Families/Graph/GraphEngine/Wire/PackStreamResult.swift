@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// What a driver gets for a query: names, rows, and what is told behind the last row.
+/// A query result for a driver: column names, rows and the summary sent after the last row.
 ///
-/// | part | is |
+/// | part | encoding |
 /// | --- | --- |
-/// | columns | a list of texts |
-/// | rows | for each its size in 4 bytes, big-endian, and a list |
-/// | summary | a map of at most ten: `type`, `stats`, `notifications`, `plan`, `profile` |
+/// | columns | a list of strings |
+/// | rows | per row, a 4-byte big-endian size and a list |
+/// | summary | a map of at most ten entries: `type`, `stats`, `notifications`, `plan`, `profile` |
 struct PackStreamResult {
-  /// What a query does, as Neo4j has letters for it.
+  /// The query type. The raw value is Neo4j's code for it.
   enum Kind: String {
     case reading = "r"
     case writing = "w"
@@ -19,7 +19,7 @@ struct PackStreamResult {
   var columns: [String] = []
   var rows: [UInt8] = []
   var kind = Kind.reading
-  /// By Neo4j's names: `nodes-created`.
+  /// Update counters under Neo4j's names, such as `nodes-created`.
   var counts: [(name: String, count: Int)] = []
   var notifications: [GraphValue] = []
   var plan: PlanSnapshot?
@@ -51,7 +51,7 @@ struct PackStreamResult {
     return summary
   }
 
-  /// Steps as operators inside each other: the last one is outermost.
+  /// Converts plan lines to a tree of operators whose root is the last step.
   private static func tree(of lines: ArraySlice<PlanLine>) -> GraphValue? {
     var top: GraphValue?
     var index = lines.startIndex
@@ -85,7 +85,7 @@ struct PackStreamResult {
 }
 
 extension GraphTransaction.Counts {
-  /// By the names that Neo4j's drivers have for them.
+  /// The counters under the names that Neo4j's drivers expect.
   var named: [(name: String, count: Int)] {
     [
       ("nodes-created", nodesCreated), ("nodes-deleted", nodesDeleted),

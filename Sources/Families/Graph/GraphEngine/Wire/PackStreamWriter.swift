@@ -9,11 +9,12 @@ import EngineAPI
 ///
 /// **Source:** Neo4j documentation, "Bolt protocol": PackStream, Structure semantics.
 package struct PackStreamWriter {
-  /// What the versions of the protocol do not have in common.
+  /// The encoding features that differ between Bolt versions.
   struct Form: Equatable, Sendable {
-    /// From 5.0 on, nodes and relationships have an id that is a text, too.
+    /// From Bolt 5.0 on, nodes and relationships also have a string element ID.
     var hasElementIDs = true
-    /// Moments count from 1970 in UTC; before 5.0 they do by the clock of their zone.
+    /// Whether date-times are encoded as UTC seconds since 1970. Before Bolt 5.0 they use local
+    /// time.
     var usesUTC = true
   }
 
@@ -23,13 +24,13 @@ package struct PackStreamWriter {
 
   init(_ store: GraphStore?, _ form: Form) { (self.store, self.form) = (store, form) }
 
-  /// Begins something whose size is told later by ``end(_:)``.
+  /// Reserves a 4-byte size prefix, which ``end(_:)`` fills in.
   mutating func begin() -> Int {
     bytes.append(bigEndian: UInt32(0))
     return bytes.count
   }
 
-  /// - Parameter start: what ``begin()`` gave.
+  /// - Parameter start: the offset returned by ``begin()``.
   mutating func end(_ start: Int) {
     let size = UInt32(truncatingIfNeeded: bytes.count - start)
     for index in 0..<4 {
@@ -37,7 +38,7 @@ package struct PackStreamWriter {
     }
   }
 
-  // Heads.
+  // Markers and size headers.
 
   private mutating func head(_ count: Int, tiny: UInt8?, first: UInt8) {
     if let tiny, count < 16 {
@@ -120,7 +121,7 @@ package struct PackStreamWriter {
     }
   }
 
-  // Parts of the graph.
+  // Nodes, relationships and paths.
 
   private mutating func write(properties: [Property]) {
     beginMap(properties.count)
@@ -133,7 +134,7 @@ package struct PackStreamWriter {
   private mutating func write(_ id: NodeID) {
     begin("N", form.hasElementIDs ? 4 : 3)
     write(id.shownNumber)
-    // What the statement has deleted keeps its number and nothing else.
+    // A node that the statement has deleted is sent with only its ID.
     let store = store.flatMap { $0.isKnown(id) ? $0 : nil }
     let labels = store?.labelNames(of: id) ?? []
     beginList(labels.count)
@@ -142,7 +143,7 @@ package struct PackStreamWriter {
     if form.hasElementIDs { write(id.elementID) }
   }
 
-  /// - Parameter isInPath: then its ends are told by the path.
+  /// - Parameter isInPath: omits the endpoints, which the path's structure supplies.
   private mutating func write(_ id: RelationshipID, isInPath: Bool) {
     let ends = store?.ends(of: id)
     begin(isInPath ? "r" : "R", (isInPath ? 3 : 5) + (form.hasElementIDs ? isInPath ? 1 : 3 : 0))
@@ -161,8 +162,8 @@ package struct PackStreamWriter {
     }
   }
 
-  /// Each node and each relationship once, and then the way by their places: a relationship that is
-  /// walked against its direction has a negative one.
+  /// Writes the distinct nodes and relationships, then the path as indexes into them. A
+  /// relationship traversed backward has a negative index.
   private mutating func write(_ path: GraphPath) {
     var (nodes, links): ([NodeID], [RelationshipID]) = ([path.nodes[0]], [])
     var steps: [Int64] = []
@@ -183,7 +184,7 @@ package struct PackStreamWriter {
     for step in steps { write(step) }
   }
 
-  // Time.
+  // Temporal values.
 
   private mutating func write(_ value: Temporal) {
     func seconds(_ day: Int, _ time: Int64) -> Int64 {
@@ -259,10 +260,10 @@ extension PackStreamWriter {
 }
 
 extension NodeID {
-  /// What `id()` gives: those that are made up for an answer are below zero.
+  /// The result of `id()`, which is negative for virtual entities.
   var shownNumber: Int64 { Int64(number) - (isVirtual ? Int64(UInt32.max) + 1 : 0) }
 
-  /// What `elementId()` gives.
+  /// The result of `elementId()`.
   var elementID: String { "4:loupe:\(number)" }
 }
 

@@ -1,5 +1,5 @@
-/// Something in a query that may be a slip: a name that nothing in the graph has, or patterns that
-/// have nothing in common.
+/// A warning about a likely mistake in a query: an unknown label, type or property key, or a
+/// Cartesian product.
 ///
 /// **Source:** Neo4j documentation, "Status codes": notifications.
 struct QueryNotification: Equatable {
@@ -8,12 +8,12 @@ struct QueryNotification: Equatable {
   }
 
   var kind: Kind
-  /// The name, or the variables that stand apart.
+  /// The unknown name, or the variables of the disconnected pattern.
   var name: String
   var place: Place
 
-  /// All that could be remarked of a query; whether names are there is for the graph to say, when
-  /// the query runs.
+  /// All candidate notifications for a query. Whether the names exist is checked against the graph
+  /// when the query runs.
   static func all(in query: Query) -> [QueryNotification] {
     var finder = NotificationFinder()
     for part in query.parts { for clause in part.clauses { finder.visit(clause) } }
@@ -32,7 +32,7 @@ struct QueryNotification: Equatable {
 
 private struct NotificationFinder {
   var remarks: [QueryNotification] = []
-  /// Variables that stand for nodes or relationships: of these, not of maps, keys are looked up.
+  /// Variables bound to nodes or relationships. Property keys are checked for these, not for maps.
   private var entities: Set<String> = []
 
   private mutating func add(_ kind: QueryNotification.Kind, _ name: String, _ place: Place) {
@@ -52,7 +52,7 @@ private struct NotificationFinder {
       if let condition = projection.condition { visit(condition) }
     case .subquery(let call):
       for part in call.query.parts { for clause in part.clauses { visit(clause) } }
-    // What is written becomes known by that.
+    // Updating clauses create the names that they use, so they need no warning.
     default: break
     }
   }
@@ -86,7 +86,7 @@ private struct NotificationFinder {
     for part in expression.parts { visit(part) }
   }
 
-  /// Patterns of one MATCH that share no variable, not by way of others either.
+  /// Detects a Cartesian product: patterns of one MATCH that share no variable, even transitively.
   private mutating func visitProduct(_ match: Match) {
     let names = match.patterns.map(\.mentionedVariables)
     guard var joined = names.first, names.count > 1 else { return }
@@ -100,7 +100,7 @@ private struct NotificationFinder {
 }
 
 extension LabelExpression {
-  /// All names in it.
+  /// All names that occur in the expression.
   fileprivate var names: [String] {
     switch self {
     case .name(let name): [name]
@@ -111,7 +111,7 @@ extension LabelExpression {
   }
 }
 
-// As Neo4j tells it.
+// Codes and messages in Neo4j's wording.
 extension QueryNotification {
   private static let advice =
     " in your query is not available in the database, make sure you didn't misspell it or that the "
@@ -149,7 +149,7 @@ extension QueryNotification {
     }
   }
 
-  /// - Parameter text: the query.
+  /// - Parameter text: the query's source text.
   func notification(in text: [UInt8]) -> GraphValue {
     let before = text.prefix(place.start)
     let line = before.count { $0 == 0x0A } + 1

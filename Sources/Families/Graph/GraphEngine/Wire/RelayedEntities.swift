@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// The nodes, relationships and paths of a real server's answer. They become virtual ones, which
-/// are written like those that a query makes up.
+/// Converts the nodes, relationships and paths in a real server's result to virtual entities, so
+/// that they print like those created by a local query.
 ///
 /// **Source:** Neo4j documentation, "Bolt protocol": Structure semantics.
 final class RelayedEntities {
-  /// A node, a relationship, one within a path, a path.
+  /// The structure tags of Node, Relationship, UnboundRelationship and Path.
   static let tags: [Unicode.Scalar] = ["N", "R", "r", "P"]
 
   private let store: GraphStore
-  /// By the server's numbers.
+  /// The virtual node for each of the server's node IDs.
   private var nodes: [Int64: NodeID] = [:]
   private var relationships: [Int64: RelationshipID] = [:]
 
@@ -18,7 +18,8 @@ final class RelayedEntities {
     store.virtual = VirtualGraph()
   }
 
-  /// - Returns: a relationship within a path as the list of its fields: the path tells its ends.
+  /// - Returns: for an unbound relationship, the list of its fields; the path supplies its
+  ///   endpoints.
   func value(_ tag: Unicode.Scalar, _ fields: [GraphValue]) throws(EngineError) -> GraphValue {
     guard fields.count >= 3 else { throw .unreadableAnswer("a structure is truncated") }
     switch (tag, fields[0], fields[1], fields[2]) {
@@ -37,7 +38,7 @@ final class RelayedEntities {
     }
   }
 
-  /// A node of which only its number is known has neither labels nor properties.
+  /// The virtual node for a server ID. A node known only by its ID has no labels or properties.
   private func node(_ number: Int64) throws(EngineError) -> NodeID {
     if let known = nodes[number] { return known }
     let id = try store.virtual.add(VirtualGraph.Node(labels: [], properties: []))
@@ -49,7 +50,7 @@ final class RelayedEntities {
     map.entries.map { Property(key: store.keys.intern($0.name), value: $0.value) }
   }
 
-  /// - Parameter fields: its number, its type, its properties.
+  /// - Parameter fields: the relationship's ID, type and properties.
   private func relationship(_ fields: [GraphValue], _ start: NodeID, _ end: NodeID)
     throws(EngineError) -> RelationshipID
   {
@@ -63,8 +64,8 @@ final class RelayedEntities {
     return id
   }
 
-  /// - Parameter steps: in turn the place of a relationship, from 1 and negative against its
-  ///   direction, and the place of the node that it leads to.
+  /// - Parameter steps: pairs of a relationship index (1-based, negative if traversed backward) and
+  ///   the index of the node that it leads to.
   private func path(_ nodes: [GraphValue], _ links: [GraphValue], _ steps: [GraphValue])
     throws(EngineError) -> GraphPath
   {

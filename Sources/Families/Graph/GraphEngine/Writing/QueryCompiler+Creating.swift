@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// CREATE: nodes and relationships as a pattern has them.
+/// Compiles CREATE, which creates the nodes and relationships of a pattern.
 extension QueryCompiler {
   func create(_ patterns: [PathPattern], in scope: Scope) throws(EngineError) -> (Change, Scope) {
     var scope = scope
@@ -17,7 +17,7 @@ extension QueryCompiler {
         "A path selector or shortestPath(…) can only be used in MATCH", at: pattern.place)
     }
     var changes: [Change] = []
-    // Nodes first: properties of one may not need another of the same path, but links do.
+    // Create the nodes first, because relationships depend on them.
     let isAlone = pattern.hops.isEmpty
     var slots: [Int] = []
     for node in [pattern.start] + pattern.hops.map(\.node) {
@@ -43,7 +43,7 @@ extension QueryCompiler {
     return { (frame) throws(EngineError) in for change in changes { try change(frame) } }
   }
 
-  /// Puts what a pattern has made into a path.
+  /// Binds a path variable to the nodes and relationships that a pattern has created.
   private static func pathChange(_ slot: Int, nodes: [Int], links: [Int]) -> Change {
     { (frame) throws(EngineError) in
       frame.slots[slot] = path(through: nodes, links, frame).map { .path($0) } ?? .null
@@ -143,13 +143,13 @@ extension QueryCompiler {
     )
   }
 
-  /// Properties as a pattern has them: a map, or a parameter that is one.
+  /// Compiles a pattern's properties, given as a map literal or a map parameter.
   private func propertyWriter(_ expression: Expression?, in scope: Scope) throws(EngineError)
     -> (Frame) throws(EngineError) -> [Property]
   {
     guard let expression else { return { (_) throws(EngineError) in [] } }
     if case .map(let items) = expression.kind {
-      // Of two values for one key, the last one counts.
+      // If a key is repeated, the last value wins.
       let lastIndexes = Dictionary(zip(items.map(\.name), 0...)) { $1 }
       let kept = items.indices.filter { lastIndexes[items[$0].name] == $0 }.map { items[$0] }
       let fields = try kept.map { (item) throws(EngineError) in
@@ -182,7 +182,7 @@ extension QueryCompiler {
     return properties
   }
 
-  /// What a property may be: a plain value, or a list of plain values of one kind.
+  /// Checks that a value can be stored as a property: a scalar or a homogeneous list of scalars.
   static func storable(_ value: GraphValue) throws(EngineError) -> GraphValue {
     switch value {
     case .boolean, .integer, .float, .text, .temporal, .point, .bytes, .null: return value
@@ -196,7 +196,7 @@ extension QueryCompiler {
               + element.typeName)
         }
       }
-      // Whole numbers among others become floating ones, as an array has one type.
+      // Integers mixed with floats become floats, because an array has a single element type.
       let types = Set(values.map(\.typeName))
       if types == ["Integer", "Float"] {
         return .list(values.map { Arithmetic.number($0).map { .float($0) } ?? $0 })

@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// MERGE matches a pattern, or creates it where there is none.
+/// Compiles MERGE, which matches a pattern or creates it if there is no match.
 extension QueryCompiler {
   func merge(_ merge: Merge, in scope: Scope) throws(EngineError) -> ([Stage], Scope) {
     let pattern = merge.pattern
     try checkMerged(pattern, in: scope)
     let (found, matchScope, newSlots) = try match([pattern], where: nil, in: scope)
-    // What is not there is created; where the pattern has no direction, from left to right.
+    // When MERGE creates an undirected relationship, it points from left to right.
     var directed = pattern
     for index in directed.hops.indices where directed.hops[index].link.direction == .either {
       directed.hops[index].link.direction = .right
@@ -28,7 +28,7 @@ extension QueryCompiler {
       Flow(
         push: { (frame) throws(EngineError) in
           try checkBefore(frame)
-          // All matches are found before anything is changed.
+          // Collect all matches before making any change.
           var rows = RowStore(slots: newSlots)
           let flow = Flow.through(
             found,
@@ -73,7 +73,7 @@ extension QueryCompiler {
     }
   }
 
-  /// Nothing equals null: a pattern with one would be created anew each time.
+  /// Rejects null property values: null never matches, so the pattern would be created every time.
   /// - Parameter isChecked: selects values by the variables that they use.
   private func nullCheck(
     of pattern: PathPattern, in scope: Scope, isChecked: (Set<String>) -> Bool

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// SET and REMOVE: properties and labels.
+/// Compiles SET and REMOVE for properties and labels.
 extension QueryCompiler {
   func set(_ items: [SetItem], in scope: Scope) throws(EngineError) -> Change {
     let changes = try items.map { (item) throws(EngineError) in try set(item, in: scope) }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Clauses that change the graph. All changes go through the transaction, which can take them back.
+/// Compiles the updating clauses. All changes go through the transaction so it can roll them back.
 extension QueryCompiler {
   func write(_ clause: Clause, in scope: Scope) throws(EngineError) -> ([Stage], Scope) {
     switch clause {
@@ -50,7 +50,7 @@ extension QueryCompiler {
     }
   }
 
-  // DELETE.
+  // The DELETE clause.
 
   private func delete(_ expressions: [Expression], _ isDetaching: Bool, in scope: Scope)
     throws(EngineError) -> Stage
@@ -65,7 +65,7 @@ extension QueryCompiler {
       }
       return compiled.evaluate
     }
-    // Nodes go when all rows have been seen: their relationships may come with later rows.
+    // Delete nodes only after the last row, because later rows may delete their relationships.
     return { next in
       var nodes: [NodeID] = []
       var rows = RowStore(slots: scope.variables.map(\.slot))
@@ -109,7 +109,7 @@ extension QueryCompiler {
     }
   }
 
-  // FOREACH.
+  // The FOREACH clause.
 
   private func forEach(_ variable: String, _ list: Expression, _ clauses: [Clause], in scope: Scope)
     throws(EngineError) -> Change

@@ -12,7 +12,7 @@ import Topologies
 /// A node's disk holds its engine's files and, on a primary, the Raft log of `GraphCommit` values.
 ///
 /// **Source:** Neo4j 5 Operations Manual, "Clustering".
-/// **Differs:** there is no `system` database. Every server knows the list of servers.
+/// **Differs:** there is no `system` database. Every server has the list of servers.
 final class GraphCluster: ClusterModel {
   private static let electionTime = 20 * Ticks.millisecond
 

@@ -13,7 +13,7 @@ extension EngineError {
       hint: leader.map { "This server follows n\($0 + 1)." })
   }
 
-  /// Another leader's entry replaced a commit.
+  /// The error for a commit whose Raft entry was overwritten by another leader.
   static func leaderChanged() -> EngineError {
     EngineError(
       "Neo.ClientError.Cluster.NotALeader", .conflict,

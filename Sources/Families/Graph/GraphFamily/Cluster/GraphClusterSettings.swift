@@ -52,7 +52,7 @@ struct GraphClusterSettings {
 
   var electionTimeout: ClosedRange<Tick> { failureDetection...failureDetection / 20 * 23 }
   var heartbeatInterval: Tick { min(Ticks.second, failureDetection / 4) }
-  /// How long a commit waits for a majority, and the prompt for a leader. Loupe's own value.
+  /// How long a commit waits for a majority, and the prompt for a leader. Specific to Loupe.
   var failoverTimeout: Tick { failureDetection / 2 * 5 }
 
   static func summary(_ primaryCount: Int, _ secondaryCount: Int) -> String {

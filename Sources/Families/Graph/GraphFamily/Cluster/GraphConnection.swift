@@ -13,7 +13,7 @@ final class GraphConnection: ClusterConnection {
   private let client: ClusterClient
   private unowned let model: GraphCluster
   private var session: ReplicaSession
-  /// The node of the last statement.
+  /// The node that ran the last statement.
   private var node: Int?
 
   init(_ client: ClusterClient, on replica: GraphReplica, of model: GraphCluster) {
@@ -38,7 +38,7 @@ final class GraphConnection: ClusterConnection {
     if let text = statement.text, ReplicaSession.isClientCommand(text) {
       return pending.finish(interruptibly { Self.result(of: statement, in: local) })
     }
-    // A driver sends its bookmarks with each transaction. The prompt keeps its own.
+    // A driver sends its bookmarks with each transaction. The prompt uses the session's bookmark.
     var (isReading, required) = (session.isInReadMode, client.isDriver ? 0 : session.transactionID)
     if statement.text == nil {
       let options =
@@ -53,7 +53,7 @@ final class GraphConnection: ClusterConnection {
 
   // MARK: - Routing
 
-  /// What a statement requires of its server.
+  /// The access mode and bookmark that a server must satisfy to run a statement.
   private struct Demand {
     let isReading: Bool
     let transactionID: Int
@@ -85,7 +85,7 @@ final class GraphConnection: ClusterConnection {
     return readers.first { $0 > node ?? -1 } ?? readers.first ?? writer
   }
 
-  /// The server of the open transaction has crashed, or replaced its database with a store copy.
+  /// Fails a transaction whose server has crashed or has replaced its database with a store copy.
   private func endLostTransaction(_ pending: PendingStatement) {
     session.close()
     fail(
@@ -152,7 +152,7 @@ final class GraphConnection: ClusterConnection {
   private func awaitWriteLock(
     _ pending: PendingStatement, heldBy holder: String, on server: GraphServer
   ) {
-    // Only its own client can end an open transaction, so the prompt does not let time pass.
+    // Only its client can end an open transaction, so the prompt does not advance the clock.
     if server.replica.hasWriter { (pending.patience, pending.waitsFor) = (0, holder) }
     let error: (GraphServer) -> EngineError = { _ in CypherRequest.lockTimeout }
     server.suspend(

@@ -3,7 +3,7 @@ import GraphEngine
 import Simulation
 import Topologies
 
-/// `\view cypher.replication`: how far each server of a ``GraphCluster`` has come.
+/// `\view cypher.replication`: the replication progress of each server of a ``GraphCluster``.
 struct GraphReplicationSnapshot: Snapshot {
   struct Server: Equatable, Sendable {
     var name: String

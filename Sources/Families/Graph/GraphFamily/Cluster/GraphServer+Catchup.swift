@@ -59,7 +59,8 @@ extension GraphServer {
     (replica.transactionID, isLeader ? model.raft[node]?.currentTerm : nil)
   }
 
-  /// Asks all servers for their status. Of two leaders, the one with the later term is the writer.
+  /// Requests the status of all servers. If two claim leadership, the one with the higher term is
+  /// the writer.
   func collectStatus(done: @escaping ([ServerStatus]) -> Void) {
     let (model, nodes) = (model, model.cluster.present)
     let others = nodes.map(\.id).filter { $0 != node && acceptsConnections($0) }

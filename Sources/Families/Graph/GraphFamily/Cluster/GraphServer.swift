@@ -10,7 +10,7 @@ import Topologies
 ///    the state that it was computed from.
 /// 2. Only committed transactions are applied, so a deposed leader has nothing to roll back.
 final class GraphServer: RaftStateMachine {
-  /// A statement that continues when a condition holds.
+  /// A suspended statement that resumes when a condition becomes true.
   private final class Wait {
     let statement: PendingStatement
     let isReady: () -> Bool
@@ -21,7 +21,7 @@ final class GraphServer: RaftStateMachine {
     ) { (self.statement, self.isReady, self.resume) = (statement, isReady, resume) }
   }
 
-  /// A secondary that is further behind than this gets a store copy.
+  /// A secondary that lags by more than this many bytes gets a store copy.
   private static let recentSizeBytesMax = 4 << 20
 
   let node: Int
@@ -78,10 +78,11 @@ final class GraphServer: RaftStateMachine {
     model.raft.propose(change, at: node, timeout: model.settings.failoverTimeout) { _ in }
   }
 
-  // MARK: - Committing
+  // MARK: - Commit replication
 
   /// Replicates a commit of this leader.
-  /// - Parameter done: gets nil once a majority has the commit and this server has applied it.
+  /// - Parameter done: called with nil once a majority has the commit and this server has applied
+  ///   it.
   func replicate(_ commit: GraphCommit, of session: String, done: @escaping (EngineError?) -> Void)
   {
     replica.committer = session
@@ -122,7 +123,7 @@ final class GraphServer: RaftStateMachine {
     replica = try model.openReplica(on: node)
   }
 
-  /// Changes the database, and continues the statements that waited for that. An error crashes the
+  /// Changes the database and resumes the statements waiting for the change. An error crashes the
   /// node.
   func update(_ work: () throws(EngineError) -> Void) {
     if model.cluster.attempt(on: node, work) != nil { resumeWaits() }
@@ -149,9 +150,9 @@ final class GraphServer: RaftStateMachine {
 
   func fail(_ error: EngineError) { model.cluster.crash(node, because: error) }
 
-  // MARK: - Waiting
+  // MARK: - Suspended statements
 
-  /// Continues a statement once a condition holds. Statements continue in the order of arrival.
+  /// Suspends a statement until a condition is true. Statements resume in arrival order.
   func suspend(
     _ statement: PendingStatement, until isReady: @escaping (GraphServer) -> Bool,
     timeout: (duration: Tick, error: (GraphServer) -> EngineError)?, resume: @escaping () -> Void

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// BITFIELD: integers of 1 to 64 bits anywhere in a string.
+/// BITFIELD: reads and writes integers of 1 to 64 bits at any bit offset in a string.
 enum BitField {
   private enum Overflow { case wrap, saturate, fail }
   private enum Action {
@@ -60,14 +60,15 @@ enum BitField {
 
   // MARK: - Arithmetic
 
-  /// `value + delta` in the field's type, as its overflow rule says; nil if it fails.
+  /// Computes `value + delta` in the field's type under its overflow mode; nil if the mode is FAIL
+  /// and the sum overflows.
   private static func fit(_ value: Int64, _ delta: Int64, _ operation: Operation) -> Int64? {
     let width = operation.width
     let (minimum, maximum): (Int64, UInt64) =
       operation.isSigned
       ? (width == 64 ? .min : -(1 << (width - 1)), UInt64(1) << UInt64(width - 1) - 1)
       : (0, UInt64(1) << UInt64(width) - 1)
-    // Unsigned fields have at most 63 bits, but a SET may pass a negative value: its bits count.
+    // Unsigned fields have at most 63 bits, but SET may pass a negative value; use its bit pattern.
     let unsignedStart = operation.isSigned ? nil : UInt64(bitPattern: value)
     let isOver: Bool
     let isUnder: Bool
@@ -92,14 +93,14 @@ enum BitField {
     }
   }
 
-  /// The low bits of a number as the field reads them.
+  /// Truncates a number to the field's width, sign-extending it for a signed field.
   private static func wrapped(_ bits: UInt64, _ operation: Operation) -> Int64 {
     let shift = UInt64(64 - operation.width)
     if operation.isSigned { return Int64(bitPattern: bits << shift) >> Int64(shift) }
     return Int64(bitPattern: (bits << shift) >> shift)
   }
 
-  // MARK: - Bits
+  // MARK: - Bit access
 
   private static func read(_ bytes: some RandomAccessCollection<UInt8>, _ operation: Operation)
     -> Int64

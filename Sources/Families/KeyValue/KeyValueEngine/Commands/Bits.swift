@@ -18,12 +18,12 @@ extension CommandTable {
   ]
 }
 
-/// Strings as arrays of bits. Bit 0 is the highest of byte 0.
+/// Commands that treat strings as bit arrays. Bit 0 is the most significant bit of byte 0.
 enum BitCommands {
   static let offsetError = EngineError.reply("ERR bit offset is not an integer or out of range")
   private static let bitError = EngineError.reply("ERR bit is not an integer or out of range")
 
-  /// A bit offset, within 512 MiB of bytes.
+  /// Parses a bit offset, which must fall within the 512 MiB string limit.
   static func offset(_ word: Word, multiplier: Int64 = 1) throws(EngineError) -> Int {
     guard let value = word.integer, value >= 0 else { throw offsetError }
     let (bits, overflow) = value.multipliedReportingOverflow(by: multiplier)
@@ -45,12 +45,12 @@ enum BitCommands {
     return .integer(old & mask == 0 ? 0 : 1)
   }
 
-  /// Whether a string is shorter than a size, or not there: then it changes, whatever is written.
+  /// Whether the key is missing or its string is shorter than `size`, so that any write changes it.
   static func isGrowing(_ call: Call, _ key: Word, to size: Int) throws(EngineError) -> Bool {
     try call.findString(key, forWriting: true).map { $0.withString(\.count) < size } ?? true
   }
 
-  /// The blob of a key, made or grown to a size.
+  /// The key's blob, created or zero-extended to at least `size` bytes.
   static func blobForWriting(_ call: Call, _ key: Word, size: Int) throws(EngineError) -> Blob {
     let present = try call.findString(key, forWriting: true)
     try call.reserveIfLarge(size - (present?.stringSize ?? 0))
@@ -72,7 +72,7 @@ enum BitCommands {
     }
   }
 
-  // MARK: - Counting
+  // MARK: - BITCOUNT
 
   static func count(_ call: Call) throws(EngineError) -> Reply {
     guard let entry = try call.findString(call[1]) else { return .integer(0) }
@@ -80,7 +80,7 @@ enum BitCommands {
     guard call.count > 2 else { return entry.withString { .integer(ones($0, 0..<$0.count * 8)) } }
     let start = try call.integer(at: 2)
     let end = try call.integer(at: 3)
-    // As in Redis, an empty range is answered before the unit is looked at.
+    // As in Redis, an empty range returns 0 before the unit argument is validated.
     if start < 0, end < 0, start > end { return .integer(0) }
     let isBits = try call.count == 5 ? unitIsBits(call, 4) : false
     return entry.withString { bytes in
@@ -99,7 +99,7 @@ enum BitCommands {
     return false
   }
 
-  /// The one bits in a range.
+  /// Counts the set bits in a range.
   private static func ones(_ bytes: Word, _ bits: Range<Int>) -> Int64 {
     guard !bits.isEmpty else { return 0 }
     let (first, last) = (bits.lowerBound / 8, (bits.upperBound - 1) / 8)
@@ -120,7 +120,7 @@ enum BitCommands {
     return Int64(count)
   }
 
-  // MARK: - Searching
+  // MARK: - BITPOS
 
   static func position(_ call: Call) throws(EngineError) -> Reply {
     guard let bit = call[2].integer else { throw .notInteger }
@@ -138,7 +138,7 @@ enum BitCommands {
       }
       let bits = isBits ? range : range.lowerBound * 8..<range.upperBound * 8
       if let found = firstBit(bit == 1, bytes, bits) { return .integer(Int64(found)) }
-      // Beyond the end all is zero, unless an end was named.
+      // Unless an end was given, the string is treated as padded with zeros on the right.
       return .integer(bit == 1 || hasEnd ? -1 : Int64(bytes.count * 8))
     }
   }
@@ -166,7 +166,7 @@ enum BitCommands {
     return nil
   }
 
-  // MARK: - Combining
+  // MARK: - BITOP
 
   static func combine(_ call: Call) throws(EngineError) -> Reply {
     let isNot = call.isWord(1, "not")

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// Asking the statement's budget before a command allocates far more than its own arguments take.
+/// Checks the memory budget before a command allocates far more than the size of its arguments.
 extension Call {
-  /// A value is also copied for its reply, and for a snapshot.
+  /// A value is also copied into its reply and into a snapshot, so reserve three times its size.
   private static let copyCount = 3
-  /// What an element of a reply takes in addition to its bytes.
+  /// The per-element overhead of a reply.
   private static let elementSizeBytes = 64
 
   /// Must be called before the command changes anything. Recovery is never refused.
@@ -27,14 +27,14 @@ extension Call {
     if sizeBytes > 4096 { try reserve(sizeBytes) }
   }
 
-  /// For one more element of a reply whose length the client chooses.
+  /// Reserves memory for one more element of a reply whose length the client controls.
   func reserveElement(_ sizeBytes: Int) throws(EngineError) {
     try reserve(sizeBytes + Self.elementSizeBytes)
   }
 }
 
 extension Reply {
-  /// About how much memory the reply takes.
+  /// The approximate memory size of the reply.
   var sizeBytes: Int {
     switch self {
     case .bulk(let bytes): bytes.count + 32

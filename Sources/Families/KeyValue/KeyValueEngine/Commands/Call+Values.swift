@@ -1,6 +1,6 @@
-/// Making and changing values, with what has to be said about it.
+/// Helpers that create and change values and send the matching notifications.
 extension Call {
-  /// Sets a key to a string and says so (event `set`).
+  /// Sets a key to a string and reports the `set` event.
   @inline(__always)
   func setString(
     _ key: Word, to value: Word, present: Entry?, expiry: Int64?, event: StaticString = "set",
@@ -13,8 +13,8 @@ extension Call {
     changed(key, event, .string)
   }
 
-  /// Makes a new key that is known to be absent. The caller says ``changed(_:_:_:)`` once the value
-  /// stands.
+  /// Inserts a key that is known to be absent. The caller must call ``changed(_:_:_:)`` once the
+  /// value is complete.
   @discardableResult
   func insert(_ key: Word, kind: Entry.Kind, payload: UInt64) -> Entry {
     let entry = database.pointee.insert(key, kind: kind, payload: payload)
@@ -22,7 +22,7 @@ extension Call {
     return entry
   }
 
-  /// Every new key passes here.
+  /// Called for every newly created key.
   @inline(__always)
   func madeNew(_ entry: Entry) {
     keyspace.markNew(entry, now: now)
@@ -34,7 +34,7 @@ extension Call {
     keyspace.notify(key, databaseIndex: client.databaseIndex, event, kind)
   }
 
-  /// Removes a key that an operation has emptied, saying `del`.
+  /// Deletes a key that an operation has left empty, and publishes the `del` event.
   func removeEmptied(_ entry: Entry) {
     let key = entry.key.copied
     remove(entry)

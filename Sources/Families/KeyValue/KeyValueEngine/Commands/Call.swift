@@ -3,16 +3,16 @@ import EngineAPI
 /// The words of a command: the name and its arguments.
 typealias Words = UnsafeBufferPointer<Word>
 
-/// One execution of one command: what it was given, and the keyspace that it works on.
+/// One invocation of a command: its arguments and the keyspace that it operates on.
 ///
-/// Handlers read words by index (0 is the name), look keys up through here so that expiry, access
-/// clocks and statistics are kept, and say what they changed so that the log, watchers, waiters and
-/// subscribers hear of it.
+/// Handlers read words by index (0 is the name) and look up keys through the call, which maintains
+/// expiry, access clocks and statistics. They report each change so that the log, watchers, blocked
+/// clients and subscribers are notified.
 struct Call {
   let keyspace: Keyspace
   let client: KeyValueSession
   let words: Words
-  /// Milliseconds since 1970, the same for everything that one command does.
+  /// The Unix time in milliseconds, fixed for the duration of the command.
   let now: Int64
 
   @inline(__always)
@@ -26,37 +26,37 @@ struct Call {
   @inline(__always)
   subscript(index: Int) -> Word { words[index] }
 
-  /// The command's name as messages have it: lower case.
+  /// The command's name in lowercase, as error messages show it.
   var name: String { words[0].text.lowercased() }
 
-  /// The words from an index on.
+  /// The words starting at `index`.
   func words(from index: Int) -> Words { Words(rebasing: words[Swift.min(index, count)...]) }
 
-  /// The command was cancelled: walks over many elements do no more then, and
-  /// ``stopIfInterrupted()`` behind them ends it. What a reading command answers is dropped anyway.
+  /// Whether the command was canceled. Long loops then stop early, and a following
+  /// ``stopIfInterrupted()`` ends the command. A read command's partial reply is discarded anyway.
   @inline(__always)
   var isInterrupted: Bool { keyspace.interrupt.isSet }
 
-  /// Ends a command that takes long and has changed nothing yet, if it was cancelled.
+  /// Throws if the command was canceled. Call it only before the command has changed anything.
   func stopIfInterrupted() throws(EngineError) {
     if keyspace.interrupt.isSet { throw .interrupted() }
   }
 
   // MARK: - Keys
 
-  /// The live entry of a key, for reading: counts a hit or miss and touches the access clock.
+  /// Looks up an unexpired key for reading. Counts a hit or miss and updates the access clock.
   @inline(__always)
   func find(_ key: Word) -> Entry? {
     keyspace.find(key, in: database, now: now, isRead: true, touches: client.touchesKeys)
   }
 
-  /// The live entry of a key, for changing it.
+  /// Looks up an unexpired key for writing.
   @inline(__always)
   func findForWriting(_ key: Word) -> Entry? {
     keyspace.find(key, in: database, now: now, isRead: false, touches: client.touchesKeys)
   }
 
-  /// The live entry of a key that must hold a string, if it is there.
+  /// Looks up an unexpired key, and throws WRONGTYPE if it does not hold a string.
   @inline(__always)
   func findString(_ key: Word, forWriting: Bool = false) throws(EngineError) -> Entry? {
     guard let entry = forWriting ? findForWriting(key) : find(key) else { return nil }
@@ -64,27 +64,26 @@ struct Call {
     return entry
   }
 
-  /// Removes a key as the effect of a command. Readers that wait on a stream are told that it is
-  /// gone.
+  /// Deletes a key on behalf of a command. If it is a stream, its blocked readers are woken.
   func remove(_ entry: Entry) {
     if entry.kind == .stream { becameReady(entry.key) }
     client.lastTrace.noteRemoval(of: entry)
     database.pointee.remove(entry)
   }
 
-  /// Says that a key was changed: tells watchers and, if they are on, keyspace notifications, and
-  /// counts the change, so that the command is logged.
+  /// Records that a key changed: notifies watchers, publishes a keyspace notification if enabled,
+  /// and counts the change so that the command is logged.
   @inline(__always)
   func changed(_ key: Word, _ event: StaticString, _ kind: EventClass) {
     keyspace.changed(key, databaseIndex: client.databaseIndex, event, kind)
   }
 
-  /// Says that a blocked client may now be served from a key.
+  /// Marks a key as ready, so that clients blocked on it are retried.
   func becameReady(_ key: Word) {
     keyspace.waits.becameReady(key, databaseIndex: client.databaseIndex)
   }
 
-  /// Logs these commands in place of the one that runs; call it only if something was changed.
+  /// Logs these commands instead of the running one. Call it only if something changed.
   func logInstead(_ commands: [[UInt8]]...) { keyspace.replacedLogCommands = commands }
 
   // MARK: - Arguments
@@ -94,8 +93,8 @@ struct Call {
     return value
   }
 
-  /// A floating-point argument as Redis's getLongDoubleFromObject takes it; infinities allowed, NaN
-  /// not.
+  /// Parses a floating-point argument like Redis's `getLongDoubleFromObject`: infinities are
+  /// allowed, NaN is not.
   func double(at index: Int, else error: EngineError = .notFloat) throws(EngineError) -> Double {
     guard let value = NumberText.double(words[index]) else { throw error }
     return value
@@ -104,25 +103,25 @@ struct Call {
   func isWord(_ index: Int, _ lowercase: StaticString) -> Bool { words[index].isWord(lowercase) }
 }
 
-/// The classes of keyspace notifications, by the letters of `notify-keyspace-events`.
+/// The classes of keyspace notifications, which `notify-keyspace-events` selects by letter.
 struct EventClass: OptionSet, Sendable {
   let rawValue: Int
 
-  static let keyspace = EventClass(rawValue: 1 << 0)  // K
-  static let keyevent = EventClass(rawValue: 1 << 1)  // E
-  static let generic = EventClass(rawValue: 1 << 2)  // g
-  static let string = EventClass(rawValue: 1 << 3)  // $
-  static let list = EventClass(rawValue: 1 << 4)  // l
-  static let set = EventClass(rawValue: 1 << 5)  // s
-  static let hash = EventClass(rawValue: 1 << 6)  // h
-  static let sortedSet = EventClass(rawValue: 1 << 7)  // z
-  static let expired = EventClass(rawValue: 1 << 8)  // x
-  static let evicted = EventClass(rawValue: 1 << 9)  // e
-  static let stream = EventClass(rawValue: 1 << 10)  // t
-  static let missed = EventClass(rawValue: 1 << 11)  // m
-  static let module = EventClass(rawValue: 1 << 12)  // d
-  static let new = EventClass(rawValue: 1 << 13)  // n
-  /// What the letter A stands for.
+  static let keyspace = EventClass(rawValue: 1 << 0)  // Flag `K`: keyspace events.
+  static let keyevent = EventClass(rawValue: 1 << 1)  // Flag `E`: keyevent events.
+  static let generic = EventClass(rawValue: 1 << 2)  // Flag `g`: generic commands such as DEL.
+  static let string = EventClass(rawValue: 1 << 3)  // Flag `$`: string commands.
+  static let list = EventClass(rawValue: 1 << 4)  // Flag `l`: list commands.
+  static let set = EventClass(rawValue: 1 << 5)  // Flag `s`: set commands.
+  static let hash = EventClass(rawValue: 1 << 6)  // Flag `h`: hash commands.
+  static let sortedSet = EventClass(rawValue: 1 << 7)  // Flag `z`: sorted set commands.
+  static let expired = EventClass(rawValue: 1 << 8)  // Flag `x`: key expirations.
+  static let evicted = EventClass(rawValue: 1 << 9)  // Flag `e`: key evictions.
+  static let stream = EventClass(rawValue: 1 << 10)  // Flag `t`: stream commands.
+  static let missed = EventClass(rawValue: 1 << 11)  // Flag `m`: key misses.
+  static let module = EventClass(rawValue: 1 << 12)  // Flag `d`: module key types.
+  static let new = EventClass(rawValue: 1 << 13)  // Flag `n`: new keys.
+  /// The classes that the flag `A` selects.
   static let all: EventClass = [
     .generic, .string, .list, .set, .hash, .sortedSet, .expired, .evicted, .stream, .module,
   ]

@@ -2,8 +2,8 @@ import EngineAPI
 
 /// CLIENT KILL, PAUSE and REPLY.
 extension ClientCommand {
-  /// Ends conversations. Whoever goes on in one finds it as a new client would: so it is with
-  /// redis-cli, which connects again.
+  /// CLIENT KILL. A killed session that is used again behaves like a new connection, as when
+  /// redis-cli reconnects.
   static func kill(_ call: Call) throws(EngineError) -> Reply {
     guard call.count >= 3 else { throw .wrongArgumentCount("client|kill") }
     let engine = call.client.engine
@@ -24,7 +24,7 @@ extension ClientCommand {
 
   static func address(of session: KeyValueSession) -> String { "session:\(session.name)" }
 
-  /// Which sessions are meant.
+  /// Selects the sessions that CLIENT KILL or CLIENT LIST applies to.
   struct Filter {
     var ids: Set<Int64>?
     var type: String?
@@ -122,20 +122,20 @@ extension ClientCommand {
   }
 }
 
-/// Commands wait until it is over.
+/// An active CLIENT PAUSE. Commands are postponed until it ends.
 struct Pause: Equatable {
-  /// Milliseconds since 1970.
+  /// When the pause ends, as a Unix time in milliseconds.
   var end: Int64
   var isWritesOnly: Bool
 }
 
-/// Which answers a session does not want.
+/// The replies that CLIENT REPLY suppresses.
 enum Silence {
   case none, all, thisAndNext, next
 }
 
 extension KeyValueSession {
-  /// Whether the answer at hand is not wanted.
+  /// Whether to suppress the current reply. Also advances the state of CLIENT REPLY SKIP.
   func isSilent() -> Bool {
     switch silence {
     case .none: return false
@@ -180,7 +180,7 @@ extension KeyValueEngine {
     keyspace.waits.add(wait)
   }
 
-  /// Runs a command that had to wait for the end of a pause.
+  /// Runs a command that CLIENT PAUSE postponed.
   func resume(_ wait: Wait) {
     let session = wait.session
     keyspace.waits.remove(session)
@@ -188,7 +188,7 @@ extension KeyValueEngine {
     defer { splitter.destroy() }
     do throws(EngineError) {
       let outcome = try execute(splitter.copy(wait.words), for: session)
-      // It may wait for something else now, which will answer.
+      // If the command blocks again, that wait sends the reply.
       if case .blocked = outcome { return }
       finish(session, .success(outcome))
     } catch {
@@ -196,7 +196,7 @@ extension KeyValueEngine {
     }
   }
 
-  /// Brings a session to where a new one begins.
+  /// Resets a session to the state of a new connection.
   func restart(_ session: KeyValueSession) {
     if session.wait != nil {
       keyspace.waits.remove(session)
@@ -206,14 +206,14 @@ extension KeyValueEngine {
     reset(session)
     session.library = ("", "")
     renumber(session)
-    // A client on a port must see its connection end, or it would go on without its WATCH.
+    // A network client must see its connection close, or it would continue without its WATCH.
     if session.name.hasPrefix("client"), session.name.dropFirst(6).first?.isNumber == true {
       events.append(
         .reply(.error("ERR the connection was closed by CLIENT KILL")), to: session.name)
     }
   }
 
-  /// No transaction, no subscriptions, database 0.
+  /// Discards the session's transaction, subscriptions and other state, and selects database 0.
   func reset(_ session: KeyValueSession) {
     session.endTransaction()
     keyspace.publications.unsubscribeAll(session)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// CLIENT TRACKING and what belongs to it.
+/// CLIENT TRACKING and its related subcommands.
 extension ClientCommand {
   static func track(_ call: Call) throws(EngineError) -> Reply {
     let session = call.client
@@ -116,12 +116,12 @@ extension ClientCommand {
     ])
   }
 
-  /// -1 without tracking, 0 if the session itself is told.
+  /// The reply of CLIENT GETREDIR: -1 if tracking is off, and 0 if it is not redirected.
   static func redirection(_ session: KeyValueSession) -> Int64 {
     session.tracking.map { $0.redirectID ?? 0 } ?? -1
   }
 
-  /// The command that brings a session's tracking back.
+  /// The command that restores a session's tracking options.
   static func statement(for options: KeyTracking.Options) -> String {
     var words = ["CLIENT TRACKING ON"]
     if let id = options.redirectID { words.append("REDIRECT \(id)") }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// CLIENT: who is connected.
+/// CLIENT: inspects and manages client connections.
 enum ClientCommand {
   private static let helpLines = [
     "CLIENT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
@@ -72,7 +72,7 @@ enum ClientCommand {
     case "caching": return try markNext(call)
     case "getredir": return .integer(redirection(session))
     case "no-evict":
-      // No session is ever ended for the memory that it takes.
+      // Accepted without effect, because Loupe never evicts clients.
       guard call.count == 3, call.isWord(2, "on") || call.isWord(2, "off") else { throw .syntax }
       return .ok
     case "help": return .array(helpLines.map(Reply.status))

@@ -37,7 +37,7 @@ extension Command.MovableKeys {
     }
   }
 
-  /// The position of the word after each option. That word is never taken for an option itself.
+  /// The position of the word after each option. That word is never treated as an option itself.
   private static func operands(in words: Words, from start: Int, isOption: (Word) -> Bool) -> [Int]
   {
     var (found, index) = ([Int](), start)

@@ -1,33 +1,33 @@
 import EngineAPI
 
-/// A command as data: what is checked before it runs, and what runs.
+/// An entry of the command table: the metadata checked before a command runs, and its handler.
 final class Command: Sendable {
   typealias Handler = @Sendable (Call) throws(EngineError) -> Reply
 
   struct Flags: OptionSet, Sendable {
     let rawValue: Int
-    /// May change the keyspace: goes to the log if it did.
+    /// The command may change the keyspace, and is logged if it does.
     static let write = Flags(rawValue: 1 << 0)
     static let readOnly = Flags(rawValue: 1 << 1)
-    /// Refused when memory is over `maxmemory` and nothing can be evicted.
+    /// Rejected when memory is over `maxmemory` and nothing can be evicted.
     static let denyOutOfMemory = Flags(rawValue: 1 << 2)
-    /// O(1) or O(log N).
+    /// The command runs in O(1) or O(log N) time.
     static let fast = Flags(rawValue: 1 << 3)
     static let admin = Flags(rawValue: 1 << 4)
     static let publishSubscribe = Flags(rawValue: 1 << 5)
-    /// May answer *blocked*.
+    /// The command may block the client.
     static let blocking = Flags(rawValue: 1 << 6)
     /// Not allowed between MULTI and EXEC.
     static let notInTransaction = Flags(rawValue: 1 << 7)
-    /// Runs at once between MULTI and EXEC instead of being queued.
+    /// Runs immediately between MULTI and EXEC instead of being queued.
     static let notQueued = Flags(rawValue: 1 << 8)
     /// Allowed in a RESP2 session that has subscriptions.
     static let whileSubscribed = Flags(rawValue: 1 << 9)
-    /// Runs other commands: those are logged, as one record.
+    /// The command runs other commands, which are logged as one record.
     static let step = Flags(rawValue: 1 << 10)
   }
 
-  /// Keys whose position depends on the arguments. They come in addition to those of a range.
+  /// Keys whose positions depend on the arguments, in addition to those in the fixed range.
   enum MovableKeys: Sendable, Equatable {
     /// The word at this index is the number of keys that follow it.
     case counted(at: Int)
@@ -35,16 +35,16 @@ final class Command: Sendable {
     case streams
     /// The word after one of these lowercase subcommands.
     case afterSubcommand([String])
-    /// The word after each STORE or STOREDIST, which are searched from this index.
+    /// The word after each STORE or STOREDIST, searching from this index.
     case geoDestinations(from: Int)
     /// The word after the last STORE option of SORT.
     case sortDestination
   }
 
-  /// Where the keys are among the words, as COMMAND INFO tells it: 0, 0, 0 for none.
+  /// The positions of a command's keys, as COMMAND INFO reports them. All are 0 if it has no keys.
   struct KeySpec: Sendable, Equatable {
     var first: Int
-    /// Negative counts from the end.
+    /// The position of the last key. A negative value counts from the end.
     var last: Int
     var step: Int
     var movable: MovableKeys?
@@ -53,10 +53,10 @@ final class Command: Sendable {
     static let one = KeySpec(first: 1, last: 1, step: 1)
     static let two = KeySpec(first: 1, last: 2, step: 1)
     static let all = KeySpec(first: 1, last: -1, step: 1)
-    /// All but the last word.
+    /// Every argument except the last is a key.
     static let allButLast = KeySpec(first: 1, last: -2, step: 1)
     static let pairs = KeySpec(first: 1, last: -1, step: 2)
-    /// The word at an index says how many keys follow it.
+    /// The word at `index` gives the number of keys that follow it.
     static func counted(at index: Int) -> KeySpec { none.and(.counted(at: index)) }
 
     /// The key follows one of these subcommands.
@@ -69,9 +69,9 @@ final class Command: Sendable {
     }
   }
 
-  /// Lower case, as Redis's messages have it.
+  /// The name in lowercase, as in Redis's error messages.
   let name: String
-  /// Words in all, the name too; negative: at least so many.
+  /// The number of words, including the name. A negative value -n means at least n.
   let arity: Int
   let flags: Flags
   let keys: KeySpec

@@ -1,7 +1,7 @@
 import EngineAPI
 import RegularExpressions
 
-/// COMMAND: the table of commands about itself.
+/// COMMAND: introspection of the command table.
 enum CommandCommand {
   static func run(_ call: Call) throws(EngineError) -> Reply {
     let commands = CommandTable.shared.commands
@@ -74,7 +74,7 @@ enum CommandCommand {
     ])
   }
 
-  /// What a container holds, by its name.
+  /// The COMMAND INFO entry for a subcommand of a container command.
   private static func subcommand(_ name: String) -> Reply {
     .array([
       .text(name), .integer(-2), .array([]), .integer(0), .integer(0), .integer(0),
@@ -127,7 +127,7 @@ enum CommandCommand {
 }
 
 extension Command {
-  /// The categories of Redis's access control.
+  /// The command's Redis ACL categories.
   var categories: [String] {
     let implied: [(Flags, String)] = [
       (.write, "write"), (.readOnly, "read"), (.admin, "admin"), (.admin, "dangerous"),
@@ -135,18 +135,18 @@ extension Command {
     ]
     let speed = flags.contains(.fast) ? "fast" : "slow"
     let told = CommandTraits.names(in: CommandTraits.categories, of: name)
-    // A container is in the categories of what it holds.
+    // Flags imply no categories for container commands, EXEC or scripts.
     let own =
       CommandTraits.subcommands[name] == nil && !flags.contains(.step)
       ? implied.filter { flags.contains($0.0) }.map(\.1) : []
     return told + own + [speed]
   }
 
-  /// Scripts may not call it.
+  /// Whether scripts are forbidden to call this command.
   var isRefusedInScripts: Bool {
     CommandTraits.refusedInScripts.contains(name)
   }
 
-  /// It changes no key, and other servers hear of it all the same.
+  /// Whether the command is propagated to replicas even though it is not a write command.
   var isReplicated: Bool { ["publish", "spublish", "pfcount"].contains(name) }
 }

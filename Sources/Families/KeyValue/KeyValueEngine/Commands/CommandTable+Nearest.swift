@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension CommandTable {
-  /// The command whose name is nearest to a mistyped one; nil if none is near.
+  /// The command name closest to a misspelled one; nil if none is close.
   func nearest(to name: String) -> String? {
     NearestName.find(name.lowercased(), among: NearestName.harmless(commands.map(\.name)))
   }

@@ -1,9 +1,8 @@
-/// All commands, found by name in any case.
+/// The command table, with case-insensitive lookup by name.
 final class CommandTable: Sendable {
-  /// The one table of the family.
   static let shared = CommandTable(groups.flatMap { $0 })
 
-  /// One list a file in `Commands/`; a new file is added here.
+  /// The command list of each file in `Commands/`. Add a new file's list here.
   private static let groups: [[Command]] = [
     strings, bits, hyperLogLogs, expiry, keys, transactions, publishSubscribe,
     connection, server,
@@ -12,9 +11,9 @@ final class CommandTable: Sendable {
   ]
 
   let commands: [Command]
-  /// By command: whether a ``PipelineReader`` accepts it.
+  /// For each command, whether a ``PipelineReader`` accepts it.
   let isPipelined: [Bool]
-  /// Open addressing over lower-case names.
+  /// An open-addressing hash table keyed by lowercase name.
   private let slots: [Slot]
   private let mask: Int
 
@@ -45,7 +44,7 @@ final class CommandTable: Sendable {
     self.slots = slots
   }
 
-  /// The index of a command, nil if there is no such command.
+  /// The index of a command; nil if there is no such command.
   @inline(__always)
   func index(of name: Word) -> Int? {
     guard name.count <= 32 else { return nil }
@@ -65,7 +64,7 @@ final class CommandTable: Sendable {
 
   func command(_ name: Word) -> Command? { index(of: name).map { commands[$0] } }
 
-  /// The last eight bytes of a name in lower case, which for most commands is all of it.
+  /// The last eight bytes of a name in lowercase, which for most commands is the whole name.
   private static func key(_ name: Word) -> UInt64 {
     var key: UInt64 = 0
     for index in 0..<name.count { key = key &<< 8 | UInt64(lowercased(name[index])) }

@@ -1,9 +1,9 @@
-/// What Redis says of its commands besides what a ``Command`` needs to run: for COMMAND INFO, and
-/// for programs that ask by category.
+/// Redis's command metadata that a ``Command`` does not need to run. It serves COMMAND INFO and
+/// clients that filter by category.
 ///
-/// **Source:** the answers of redis-server 7.0.15 to COMMAND, and of 7.4.7 for newer commands.
+/// **Source:** the replies to COMMAND of redis-server 7.0.15, and of 7.4.7 for newer commands.
 enum CommandTraits {
-  /// Flags in the order in which they are told, behind those of ``Command/Flags``.
+  /// Additional flags, in the order in which they are reported after those of ``Command/Flags``.
   static let flags = table([
     (
       "noscript",
@@ -65,7 +65,7 @@ enum CommandTraits {
     ),
   ])
 
-  /// Categories of access control that don't follow from flags.
+  /// ACL categories that flags do not imply.
   static let categories = table([
     (
       "keyspace",
@@ -183,7 +183,7 @@ enum CommandTraits {
     ),
   ])
 
-  /// What containers hold.
+  /// The subcommands of each container command.
   static let subcommands: [String: [String]] = Dictionary(
     uniqueKeysWithValues: [
       (
@@ -258,17 +258,19 @@ enum CommandTraits {
     "connection", "transaction", "scripting",
   ]
 
-  /// What scripts may not call: what is marked so, and containers of nothing else.
+  /// Commands that scripts may not call: those flagged `noscript`, and containers of only such
+  /// commands.
   static let refusedInScripts: Set<String> =
     (flags.first { $0.name == "noscript" }?.commands ?? [])
     .union(["acl", "client", "cluster", "config", "function", "latency", "module", "script"])
 
-  /// Names by what they have in common, in order.
+  /// Parses rows of a trait name and the space-separated commands that have it, keeping their
+  /// order.
   private static func table(_ rows: [(String, String)]) -> [(name: String, commands: Set<String>)] {
     rows.map { ($0, Set($1.split(separator: " ").map(String.init))) }
   }
 
-  /// What a command has of a table.
+  /// The names of the traits in `table` that a command has.
   static func names(
     in table: [(name: String, commands: Set<String>)], of command: String
   ) -> [String] {

@@ -1,13 +1,13 @@
 import EngineAPI
 import RegularExpressions
 
-/// CONFIG: the settings that have a meaning here, under Redis's names.
+/// CONFIG: the settings that apply to Loupe, under their Redis names.
 enum ConfigCommand {
-  /// One setting: how it reads as text, and how a text is put into it.
+  /// A configuration parameter with a getter and a setter that work on text.
   private struct Parameter: Sendable {
     let name: String
     let get: @Sendable (Settings) -> String
-    /// - Returns: what is wrong; nil if the setting was changed.
+    /// - Returns: an error message; nil on success.
     let set: @Sendable (inout Settings, Word) -> String?
 
     init(
@@ -19,7 +19,7 @@ enum ConfigCommand {
       self.set = set
     }
 
-    /// A whole number within bounds.
+    /// An integer parameter with bounds.
     static func number(
       _ name: String, _ path: any WritableKeyPath<Settings, Int> & Sendable,
       in range: ClosedRange<Int>
@@ -38,7 +38,7 @@ enum ConfigCommand {
         })
     }
 
-    /// A number of bytes, with units.
+    /// A memory size parameter, which accepts units.
     static func memory(
       _ name: String, _ path: any WritableKeyPath<Settings, Int> & Sendable
     ) -> Parameter {
@@ -51,7 +51,7 @@ enum ConfigCommand {
         })
     }
 
-    /// One of several words.
+    /// An enumerated parameter.
     static func choice<Choice: RawRepresentable & CaseIterable & Sendable>(
       _ name: String, _ path: any WritableKeyPath<Settings, Choice> & Sendable
     ) -> Parameter where Choice.RawValue == String {
@@ -67,7 +67,7 @@ enum ConfigCommand {
         })
     }
 
-    /// What Redis has and Loupe can't change.
+    /// A Redis parameter whose value is fixed in Loupe.
     static func fixed(_ name: String, _ value: String) -> Parameter {
       Parameter(
         name, get: { _ in value },
@@ -190,7 +190,7 @@ enum ConfigCommand {
       ?? ReplicationSetting(name: parameter.name)?.text(in: settings) ?? parameter.get(settings)
   }
 
-  /// - Returns: what is wrong; nil if the setting was changed.
+  /// - Returns: an error message; nil on success.
   private static func set(
     _ parameter: Parameter, to word: Word, in settings: inout Settings, _ call: Call
   ) -> String? {
@@ -203,7 +203,7 @@ enum ConfigCommand {
     return word.text == current ? nil : "Loupe keeps this setting at '\(current)'"
   }
 
-  /// Sets all or none.
+  /// CONFIG SET, which applies all the settings or none.
   private static func set(_ call: Call) throws(EngineError) -> Reply {
     guard call.count % 2 == 0 else { throw .wrongArgumentCount("config|set") }
     var settings = call.keyspace.settings.pointee
@@ -232,7 +232,7 @@ enum ConfigCommand {
     return .ok
   }
 
-  /// The commands that make fresh settings these ones.
+  /// The commands that turn the default settings into `settings`.
   static func statements(for settings: Settings) -> [String] {
     let fresh = Settings()
     guard settings != fresh else { return [] }
@@ -241,18 +241,18 @@ enum ConfigCommand {
     }
   }
 
-  /// All names, for completion.
+  /// All parameter names, for completion.
   static var parameterNames: [String] { parameters.map(\.name) }
 }
 
-/// Sizes as Redis reads and shows them.
+/// Parses and formats memory sizes as Redis does.
 enum MemorySize {
-  /// `100mb`, `1gb`, `64k`.
+  /// Parses a size such as `100mb`, `1gb` or `64k`.
   static func bytes(_ word: Word) -> Int? {
     ByteSize.bytes(of: word.text, letters: "kmg", shortBase: 1000)
   }
 
-  /// As INFO shows it: `1.50M`.
+  /// Formats a size as INFO does: `1.50M`.
   static func text(_ bytes: Int) -> String {
     let units = ["K", "M", "G", "T"]
     guard bytes >= 1024 else { return "\(bytes)B" }
@@ -266,7 +266,7 @@ enum MemorySize {
   }
 }
 
-/// The letters of `notify-keyspace-events`.
+/// Parses and formats the flag letters of `notify-keyspace-events`.
 enum NotificationLetters {
   private static let letters: [(Character, EventClass)] = [
     ("g", .generic), ("$", .string), ("l", .list), ("s", .set), ("h", .hash), ("z", .sortedSet),

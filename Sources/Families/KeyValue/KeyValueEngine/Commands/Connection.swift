@@ -12,7 +12,7 @@ extension CommandTable {
   ]
 }
 
-/// The conversation itself.
+/// Connection management commands such as PING, AUTH and HELLO.
 enum ConnectionCommands {
   static func ping(_ call: Call) throws(EngineError) -> Reply {
     guard call.count <= 2 else { throw .wrongArgumentCount("ping") }
@@ -33,7 +33,7 @@ enum ConnectionCommands {
     return .ok
   }
 
-  /// There is one user, `default`, without a password.
+  /// The only user is `default`, which has no password.
   private static func checkUser(_ name: Word, _ password: Word) throws(EngineError) {
     guard name.text == "default" else {
       throw .reply("WRONGPASS invalid username-password pair or user is disabled.")

@@ -30,7 +30,7 @@ extension CommandTable {
   ]
 }
 
-/// When keys are gone.
+/// Key expiry commands: EXPIRE, TTL, PERSIST and their variants.
 enum Expiry {
   private struct Conditions {
     var ifNone = false
@@ -46,14 +46,14 @@ enum Expiry {
     let present = entry.expiry
     if conditions.ifNone, present != nil { return .integer(0) }
     if conditions.ifAny, present == nil { return .integer(0) }
-    // Without an expiry a key lives for ever.
+    // For GT and LT, a key without an expiry counts as having an infinite TTL.
     if conditions.ifLater, when <= present ?? .max { return .integer(0) }
     if conditions.ifSooner, when >= present ?? .max { return .integer(0) }
     set(call, entry, at: when)
     return .integer(1)
   }
 
-  /// Sets when a key is gone; a time that has passed removes it at once.
+  /// Sets a key's expiry time. A time in the past deletes the key immediately.
   static func set(_ call: Call, _ entry: Entry, at when: Int64) {
     if when <= call.now {
       call.remove(entry)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// How a time is given: EX, PX, EXAT, PXAT.
+/// The unit of an expiry argument: EX, PX, EXAT or PXAT.
 enum ExpiryUnit {
   case seconds, milliseconds, secondsAt, millisecondsAt
 
@@ -21,8 +21,8 @@ enum ExpiryUnit {
   var isRelative: Bool { self == .seconds || self == .milliseconds }
   var isSeconds: Bool { self == .seconds || self == .secondsAt }
 
-  /// Milliseconds since 1970, from a word.
-  /// - Parameter command: for the message when the time makes no sense.
+  /// Parses an expiry argument into a Unix time in milliseconds.
+  /// - Parameter command: the command name for the "invalid expire time" error.
   func expiry(_ word: Word, now: Int64, command: String) throws(EngineError) -> Int64 {
     guard let value = word.integer else { throw .notInteger }
     guard value > 0 else { throw .invalidExpireTime(command) }

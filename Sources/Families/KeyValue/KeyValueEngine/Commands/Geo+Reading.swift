@@ -18,7 +18,7 @@ enum GeoReading {
       first += 1
     }
     guard (call.count - first) % 3 == 0, !(isNew && isPresent) else { throw .syntax }
-    // Redis rewrites the command as ZADD, and so do we.
+    // Rewrite the command as ZADD, as Redis does.
     var words = [Array("zadd".utf8)]
     for index in 1..<first { words.append(call[index].copied) }
     for index in stride(from: first, to: call.count, by: 3) {
@@ -33,7 +33,7 @@ enum GeoReading {
     return try SortedSetAdding.run(adding, rules: [])
   }
 
-  /// A longitude and a latitude that the Mercator square has.
+  /// Parses a longitude and a latitude, which must be within the Web Mercator bounds.
   static func point(_ call: Call, at index: Int) throws(EngineError) -> GeoPoint {
     let point = GeoPoint(
       longitude: try call.double(at: index), latitude: try call.double(at: index + 1))
@@ -56,7 +56,7 @@ enum GeoReading {
       })
   }
 
-  /// A place as two numbers.
+  /// The reply for a position: its longitude and latitude.
   static func position(_ point: GeoPoint, _ call: Call) -> Reply {
     let texts = [point.longitude, point.latitude].map(NumberText.fixedText)
     return .array(texts.map { call.client.protocolVersion == 3 ? .double($0) : .text($0) })

@@ -10,7 +10,7 @@ enum GeoSearch {
 
     var isSearch: Bool { self == .search || self == .searchStore }
 
-    /// Whether STORE and STOREDIST may name a key.
+    /// Whether this form accepts the STORE and STOREDIST options.
     var takesStore: Bool { self == .radius(stores: true) || self == .radiusByMember(stores: true) }
   }
 
@@ -24,9 +24,9 @@ enum GeoSearch {
     var hasHashes = false
     var hasPositions = false
     var takesAny = false
-    /// 0 for no bound.
+    /// The maximum number of results; 0 for no limit.
     var count = 0
-    /// Nearest first, farthest first; nil as found.
+    /// True for nearest first, false for farthest first, nil for unsorted.
     var isAscending: Bool?
     var storeKey: Word?
     var storesDistances = false
@@ -67,8 +67,8 @@ enum GeoSearch {
       : call.storeSortedSet(key, result, "georadiusstore")
   }
 
-  /// Reads what stands before the options.
-  /// - Returns: where the options begin.
+  /// Parses the positional arguments that precede the options.
+  /// - Returns: the index of the first option.
   private static func start(
     _ call: Call, _ form: Form, _ set: SortedSet?, _ request: inout Request
   ) throws(EngineError) -> Int {
@@ -116,8 +116,8 @@ enum GeoSearch {
     let hashes = request.shape.hashes
     var previous: GeoHash?
     for (index, hash) in hashes.enumerated() {
-      // Huge shapes meet a rectangle again on the other side; as Redis, only the one before is
-      // remembered, and the first never is.
+      // With a huge radius, neighboring cells can be identical. Like Redis, skip a cell only if it
+      // equals the previous one, and never compare with the first.
       if hash == previous { continue }
       if matches.count >= limit { break }
       let ranks = set.ranks(in: hash.scores)
@@ -137,7 +137,7 @@ enum GeoSearch {
     return request.count > 0 ? Array(matches.prefix(request.count)) : matches
   }
 
-  /// By distance; what is equally far keeps its order.
+  /// Sorts stably by distance.
   private static func sort(_ matches: inout [Match], isAscending: Bool) {
     let order = matches.indices.sorted { first, second in
       let (left, right) = (matches[first].meters, matches[second].meters)

@@ -1,7 +1,7 @@
 import EngineAPI
 import Geo
 
-/// The options of geo searches.
+/// Option parsing for geo searches.
 extension GeoSearch {
   static func parseOptions(
     _ call: Call, _ form: Form, _ set: SortedSet?, from start: Int, into request: inout Request
@@ -53,8 +53,8 @@ extension GeoSearch {
     return true
   }
 
-  /// FROMMEMBER, FROMLONLAT, BYRADIUS or BYBOX.
-  /// - Returns: how many words it takes.
+  /// Parses FROMMEMBER, FROMLONLAT, BYRADIUS or BYBOX.
+  /// - Returns: the number of words consumed.
   private static func parseShape(
     _ call: Call, _ set: SortedSet?, at index: Int, into request: inout Request
   ) throws(EngineError) -> Int {

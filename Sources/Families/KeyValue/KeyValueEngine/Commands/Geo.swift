@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The commands of places: sorted sets whose scores are ``GeoHash``es.
+/// Geospatial commands. A geo index is a sorted set whose scores are ``GeoHash`` values.
 extension CommandTable {
   static let geo: [Command] = [
     Command("geoadd", -5, [.write, .denyOutOfMemory], .one) { (call) throws(EngineError) in

@@ -151,7 +151,7 @@ enum FieldExpiry {
     return .array(values)
   }
 
-  /// A time that has passed deletes the field.
+  /// Sets a field's expiry time. A time in the past deletes the field.
   private static func set(_ name: Word, of hash: HashValue, toExpireAt when: Int64, _ call: Call) {
     guard when > call.now else {
       if hash.remove(name) { call.keyspace.statistics.pointee.expiredFields += 1 }
@@ -201,7 +201,7 @@ enum FieldExpiry {
     /// The fields, or the fields and values.
     var words = Words(start: nil, count: 0)
     var expiry: Int64?
-    /// PERSIST for HGETEX, KEEPTTL for HSETEX.
+    /// Whether PERSIST (for HGETEX) or KEEPTTL (for HSETEX) was given.
     var hasTTLKeyword = false
     /// True for FXX, false for FNX.
     var mustExist: Bool?

@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Commands that read many fields of a hash.
 enum HashReads {
-  /// Fields, values, or both in turn.
+  /// The hash's fields, its values, or both interleaved.
   static func elements(_ call: Call, fields: Bool, values: Bool) throws(EngineError) -> [Reply] {
     guard let hash = try call.findHash(call[1]) else { return [] }
     var replies: [Reply] = []
@@ -27,7 +27,7 @@ enum HashReads {
       if !options.omitsValues { replies.append(.bulk(value.copied)) }
     }
     guard hash.entry.kind != .packedHash else {
-      // A listpack is small: all of it at once, whatever the cursor.
+      // A listpack is small, so return all of it regardless of the cursor.
       hash.visit(visit)
       return ScanOptions.reply(0, replies)
     }
@@ -56,7 +56,7 @@ enum HashReads {
     return reply(try draw(hash, count, call), withValues, call)
   }
 
-  /// `count` different fields, or, negative, so many fields that may repeat.
+  /// Samples `count` distinct fields or, if `count` is negative, that many fields with repetition.
   private static func draw(
     _ hash: HashValue, _ count: Int, _ call: Call
   ) throws(EngineError) -> [Pair] {

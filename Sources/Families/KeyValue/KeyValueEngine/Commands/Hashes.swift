@@ -83,7 +83,7 @@ extension Call {
     if hash.count == 0 { removeEmptied(hash.entry) }
   }
 
-  /// The hash of a key, if it is there.
+  /// The hash stored at a key; nil if the key does not exist.
   @inline(__always)
   func findHash(_ key: Word, forWriting: Bool = false) throws(EngineError) -> HashValue? {
     guard let entry = forWriting ? findForWriting(key) : find(key) else { return nil }
@@ -91,7 +91,7 @@ extension Call {
     return hash(of: entry)
   }
 
-  /// Makes a new key that holds an empty hash, to be filled at once.
+  /// Creates a key with an empty hash, which the caller must fill immediately.
   func insertHash(_ key: Word) -> HashValue {
     hash(of: insert(key, kind: .packedHash, payload: Listpack(heap: heap).payload))
   }
@@ -100,7 +100,7 @@ extension Call {
 /// Commands that change a hash.
 enum HashCommands {
   /// HSET and HMSET key field value [field value …]
-  /// - Returns: how many fields are new.
+  /// - Returns: the number of fields added.
   static func set(_ call: Call, _ name: String) throws(EngineError) -> Int64 {
     guard call.count % 2 == 0 else { throw .wrongArgumentCount(name) }
     let hash = try call.findHash(call[1], forWriting: true) ?? call.insertHash(call[1])
@@ -148,7 +148,7 @@ enum HashCommands {
     return .integer(sum)
   }
 
-  /// HINCRBYFLOAT key field increment. Logged as HSET: the sum may come out otherwise on another
+  /// HINCRBYFLOAT key field increment. Logged as HSET, because the sum may differ on another
   /// machine.
   static func incrementFloat(_ call: Call) throws(EngineError) -> Reply {
     let increment = try LongDouble(call[3])

@@ -11,7 +11,7 @@ extension CommandTable {
   ]
 }
 
-/// Counting different things in 12 KiB.
+/// HyperLogLog commands, which estimate the number of distinct elements in at most 12 KiB.
 enum HyperLogLogCommands {
   private static let notOne = EngineError.reply(
     "WRONGTYPE Key is not a valid HyperLogLog string value.", .conflict)
@@ -88,7 +88,7 @@ enum HyperLogLogCommands {
     throw .reply("ERR Unknown PFDEBUG subcommand '\(call[1].text)'", .reference)
   }
 
-  // MARK: - Finding
+  // MARK: - Key lookup
 
   private static func findOne(_ call: Call, _ key: Word) throws(EngineError) -> Entry? {
     guard let entry = try call.findString(key) else { return nil }
@@ -96,7 +96,7 @@ enum HyperLogLogCommands {
     return entry
   }
 
-  /// The blob of a key, which is made if it is missing.
+  /// The writable blob of a key. Creates an empty HyperLogLog if the key is missing.
   private static func open(_ call: Call, _ key: Word) throws(EngineError) -> (Blob, isNew: Bool) {
     if let entry = try findOne(call, key) {
       let (target, blob) = call.database.pointee.blobForWriting(entry, reserving: entry.stringSize)
@@ -119,9 +119,9 @@ enum HyperLogLogCommands {
     }
   }
 
-  // MARK: - Counting
+  // MARK: - Cardinality
 
-  /// The count kept in the header if it is up to date; else a new one, which is kept.
+  /// Returns the cardinality cached in the header, or recomputes and caches it if it is stale.
   private static func withCached(
     _ bytes: [UInt8], _ entry: Entry, _ call: Call
   ) throws(EngineError) -> Reply {
@@ -145,9 +145,9 @@ enum HyperLogLogCommands {
     blob.start.storeBytes(of: byte | 0x80, toByteOffset: 15, as: UInt8.self)
   }
 
-  // MARK: - Raising registers
+  // MARK: - Register updates
 
-  /// Sets a register to a value if it holds less.
+  /// Sets a register to `value` if its current value is lower.
   private static func raise(
     _ index: Int, to value: UInt8, in blob: inout Blob, _ call: Call
   ) throws(EngineError) -> Bool {

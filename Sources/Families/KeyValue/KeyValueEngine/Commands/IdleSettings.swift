@@ -1,6 +1,6 @@
-/// Settings of Redis that clients and scripts set as a matter of course, and that have nothing to
-/// do here: there are no sockets, no replicas and no processes in the background. What is set is
-/// kept and answered. On a primary or a replica, ``ReplicationSetting`` takes precedence.
+/// Redis settings that clients and scripts routinely set but that have no effect in Loupe, which
+/// has no sockets, replicas or background processes. Values are stored and returned by CONFIG GET.
+/// On a primary or a replica, ``ReplicationSetting`` takes precedence.
 enum IdleSettings {
   enum Form {
     case number, flag, text
@@ -8,14 +8,14 @@ enum IdleSettings {
 
   struct Setting: Sendable {
     let name: String
-    /// Redis 7.0's own.
+    /// The default value in Redis 7.0.
     let value: String
 
     private var form: Form {
       value == "yes" || value == "no" ? .flag : Int(value) == nil ? .text : .number
     }
 
-    /// - Returns: what is wrong with a value; nil if nothing is.
+    /// - Returns: an error message if the value is invalid; otherwise nil.
     func fault(in word: Word) -> String? {
       switch form {
       case .number: word.integer == nil ? "argument couldn't be parsed into an integer" : nil
@@ -45,7 +45,7 @@ enum IdleSettings {
       ("tcp-keepalive", "300"), ("timeout", "0"), ("tracking-table-max-keys", "1000000"),
     ].map { Setting(name: $0, value: $1) } + listed(more)
 
-  /// What is so and can't be otherwise: there is no port, no password and no other server.
+  /// Settings with fixed values, because there is no port, no password and no other server.
   static let fixed = listed(
     """
     aclfile
@@ -169,7 +169,7 @@ enum IdleSettings {
     unixsocketperm 0
     """
 
-  /// A line a setting: its name, and behind a blank its value.
+  /// Parses one setting per line: its name, a space and its value.
   private static func listed(_ text: String) -> [Setting] {
     text.split(separator: "\n").map { line in
       let parts = line.split(separator: " ", maxSplits: 1).map(String.init)

@@ -90,7 +90,7 @@ enum InfoCommand {
     }
   }
 
-  /// 40 hexadecimal digits that stay with the data.
+  /// A run ID of 40 hexadecimal digits, derived from the seed so that it is stable.
   private static func runID(_ seed: UInt64) -> String {
     withUnsafeBytes(of: seed.littleEndian, SHA1.text)
   }
@@ -184,12 +184,12 @@ enum InfoCommand {
       let database = call.keyspace.databases[index]
       guard database.pointee.table.count > 0 else { return nil }
       let expiring = database.pointee.expiries.entries
-      // Of many keys some tell enough.
+      // With many keys, estimate the average TTL from a sample.
       let step = expiring.count / averagedCountMax + 1
       let left = stride(from: 0, to: expiring.count, by: step).map {
         max(0, (expiring[$0].expiry ?? call.now) - call.now)
       }
-      // Their sum may be more than 64 bits hold.
+      // Divide before summing, because the sum could overflow 64 bits.
       let count = Int64(max(1, left.count))
       let average =
         left.reduce(0) { $0 + $1 / count } + left.reduce(0) { $0 + $1 % count } / count

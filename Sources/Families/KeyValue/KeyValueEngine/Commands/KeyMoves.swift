@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Keys that go elsewhere: to another name, another database, or into a string.
+/// Commands that move or copy a value: RENAME, MOVE, COPY, DUMP and RESTORE.
 enum KeyMoves {
   static func rename(_ call: Call, onlyIfAbsent: Bool) throws(EngineError) -> Reply {
     guard let source = call.findForWriting(call[1]) else { throw .noSuchKey }
@@ -37,7 +37,7 @@ enum KeyMoves {
     return .integer(1)
   }
 
-  /// Gives a value another key, with its expiry and access clock.
+  /// Moves a value to another key, preserving its expiry and access clock.
   private static func relocate(
     _ call: Call, _ source: Entry, to key: Word, in target: UnsafeMutablePointer<Database>
   ) {
@@ -100,7 +100,7 @@ enum KeyMoves {
     }
   }
 
-  /// Puts an encoded value under a key that is absent.
+  /// Decodes a value and stores it under a key that does not exist yet.
   private static func install(
     _ call: Call, _ bytes: [UInt8], key: Word, in target: UnsafeMutablePointer<Database>,
     expiry: Int64?
@@ -126,8 +126,8 @@ enum KeyMoves {
     return .bulk(ValueDump.payload(of: entry))
   }
 
-  /// Loupe's own form, which DUMP once gave and logs still hold: a value as in snapshots, this
-  /// version, and a checksum of four bytes.
+  /// The version of Loupe's former DUMP format, which logs may still contain: a value in snapshot
+  /// encoding, this version byte and a four-byte checksum.
   private static let ownDumpVersion: UInt8 = 1
   private static let badDump = EngineError.reply(
     "ERR DUMP payload version or checksum are wrong",
@@ -163,8 +163,8 @@ enum KeyMoves {
     return .ok
   }
 
-  /// Puts a value in the place of the present one, which stays if the payload proves to be damaged:
-  /// some faults show only when it is read to its end.
+  /// Replaces the existing value, but keeps it if the payload turns out to be corrupt. Some
+  /// corruption is detected only after the whole payload has been read.
   private static func replace(
     _ present: Entry?, _ call: Call, with install: () -> Bool
   ) throws(EngineError) {
@@ -195,9 +195,9 @@ enum KeyMoves {
   }
 
   private enum DumpedValue {
-    /// As in snapshots.
+    /// A value in Loupe's snapshot encoding.
     case own([UInt8])
-    /// The commands that make it.
+    /// The commands that rebuild the value.
     case commands([[[UInt8]]])
   }
 
@@ -218,7 +218,7 @@ enum KeyMoves {
     }
   }
 
-  /// Runs commands as parts of this one: nobody is told of them.
+  /// Runs commands as part of this one, without keyspace notifications or separate logging.
   private static func run(_ commands: [[[UInt8]]], _ call: Call) -> Bool {
     let notifications = call.keyspace.settings.pointee.notifications
     call.keyspace.settings.pointee.notifications = []

@@ -37,7 +37,7 @@ extension CommandTable {
   ]
 }
 
-/// Keys, whatever they hold.
+/// Generic commands that work on keys of any type.
 enum KeyCommands {
   static func delete(_ call: Call) throws(EngineError) -> Reply {
     var count: Int64 = 0
@@ -57,7 +57,7 @@ enum KeyCommands {
     return .integer(Int64(found))
   }
 
-  /// Unlike TOUCH, it leaves the time of the last access as it is.
+  /// EXISTS. Unlike TOUCH, it does not update the last access time.
   static func exists(_ call: Call) throws(EngineError) -> Reply {
     let found = call.words(from: 1).count { key in
       call.keyspace.find(key, in: call.database, now: call.now, isRead: true, touches: false) != nil
@@ -96,7 +96,7 @@ enum KeyCommands {
   }
 
   static func random(_ call: Call) throws(EngineError) -> Reply {
-    // Due keys are skipped, but if there is nothing else one of them must do.
+    // Delete any expired key that is sampled and retry, giving up after 100 attempts.
     for _ in 0..<100 {
       guard let entry = call.database.pointee.table.randomEntry(&call.keyspace.random) else {
         return .null
@@ -135,7 +135,7 @@ enum KeyCommands {
     return .ok
   }
 
-  /// A word that names a database.
+  /// Parses a database index argument.
   static func databaseIndex(_ call: Call, at place: Int) throws(EngineError) -> Int64 {
     let index = try call.integer(at: place)
     guard Int32(exactly: index) != nil else {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// LATENCY: how long commands took.
+/// LATENCY: reports on command latency.
 enum LatencyCommand {
   static func run(_ call: Call) throws(EngineError) -> Reply {
     let events = call.keyspace.latency.events
@@ -54,7 +54,7 @@ enum LatencyCommand {
     "    Print this help.",
   ]
 
-  /// A line a sample, the longest as wide as the window's half.
+  /// Draws one bar per sample, scaled so that the longest is 40 characters wide.
   private static func graph(
     _ samples: [LatencyMonitor.Sample], greatest: Int64, name: String, _ now: Int64
   ) -> String {

@@ -1,12 +1,12 @@
 import EngineAPI
 
 extension Call {
-  /// How full the nodes of lists may get.
+  /// The size limit of quicklist nodes.
   var nodeLimit: QuickList.NodeLimit {
     QuickList.NodeLimit(setting: keyspace.settings.pointee.listNodeSize)
   }
 
-  /// The list of a key, if it is there.
+  /// The list stored at a key; nil if the key does not exist.
   @inline(__always)
   func findList(
     _ key: Word, forWriting: Bool = false
@@ -16,21 +16,21 @@ extension Call {
     return (entry, QuickList(payload: entry.payload))
   }
 
-  /// Makes a new key that holds an empty list, to be filled at once.
+  /// Creates a key with an empty list, which the caller must fill immediately.
   func insertList(_ key: Word) -> QuickList {
     let list = QuickList(heap: heap)
     insert(key, kind: .quickList, payload: list.payload)
     return list
   }
 
-  /// Says that elements were popped, and removes the list if none is left.
+  /// Reports a pop, and deletes the key if the list is now empty.
   func popped(_ key: Word, _ end: ListEnd, _ entry: Entry, _ list: QuickList) {
     changed(key, end.popEvent, .list)
     if list.count == 0 { removeEmptied(entry) }
   }
 }
 
-/// Pushing, popping, and what works on places in a list.
+/// Commands that push, pop and access list elements by position.
 enum ListCommands {
   static func push(
     _ call: Call, _ end: ListEnd, _ event: StaticString, onlyIfPresent: Bool = false
@@ -75,7 +75,7 @@ enum ListCommands {
     return .array(popSome(call, call[1], end, entry, list, count))
   }
 
-  /// Takes one element from an end of a list that has some.
+  /// Pops one element from a non-empty list.
   @inline(__always)
   static func popOne(_ list: QuickList, _ end: ListEnd, _ heap: Heap) -> [UInt8] {
     guard let position = end == .first ? list.firstPosition : list.lastPosition else { return [] }
@@ -84,7 +84,7 @@ enum ListCommands {
     return bytes
   }
 
-  /// Takes up to `count` elements from an end, and says so.
+  /// Pops up to `count` elements and reports the change.
   static func popSome(
     _ call: Call, _ key: Word, _ end: ListEnd, _ entry: Entry, _ list: QuickList, _ count: Int
   ) -> [Reply] {
@@ -103,13 +103,13 @@ enum ListCommands {
 }
 
 extension Call {
-  /// A number that must not be negative.
+  /// Parses a non-negative integer argument.
   func count(at index: Int, else error: EngineError = .notPositive) throws(EngineError) -> Int64 {
     guard let value = words[index].integer, value >= 0 else { throw error }
     return value
   }
 
-  /// A number that can be negated.
+  /// Parses an integer argument that can be negated without overflow.
   func signedCount(at index: Int) throws(EngineError) -> Int {
     let value = try integer(at: index)
     guard value != .min else { throw .notInLongRange }

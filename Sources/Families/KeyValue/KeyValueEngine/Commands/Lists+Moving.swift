@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Commands that take from one list and give to another, or that wait for a list to have something.
+/// Commands that move elements between lists or block until a list is non-empty.
 ///
-/// A blocked command is run again when one of its keys became ready; a key that holds something
-/// else by then leaves it blocked. What was served is logged in its form that does not block.
+/// A blocked command is retried when one of its keys becomes ready; it stays blocked if the key
+/// holds another type by then. A served command is logged in its non-blocking form.
 enum ListMoves {
   /// LMOVE source destination LEFT|RIGHT LEFT|RIGHT
   static func move(_ call: Call) throws(EngineError) -> Reply {
@@ -30,7 +30,7 @@ enum ListMoves {
     return .bulk(bytes)
   }
 
-  // MARK: - Several keys
+  // MARK: - Popping from several keys
 
   private struct PopOptions {
     var keys: Words
@@ -51,7 +51,7 @@ enum ListMoves {
   private static func popped(
     _ call: Call, _ key: Word, _ end: ListEnd, _ entry: Entry, _ list: QuickList, _ count: Int
   ) -> Reply {
-    // Logged as a plain pop, so that replaying it need not look at other keys.
+    // Log a plain pop, so that replay does not have to examine the other keys.
     call.logInstead([end.popWord, key.copied, Array(String(min(count, list.count)).utf8)])
     return .array([
       .bulk(key.copied),
@@ -131,8 +131,8 @@ enum ListMoves {
 }
 
 extension Call {
-  /// The list that a blocking command may be served from. A waiting command that is tried again
-  /// passes by a key of another type; one that is new fails.
+  /// The list that can serve a blocking command. A key of another type is skipped on a retry, but
+  /// is an error on the first attempt.
   fileprivate func findServableList(
     _ key: Word
   ) throws(EngineError) -> (entry: Entry, list: QuickList)? {

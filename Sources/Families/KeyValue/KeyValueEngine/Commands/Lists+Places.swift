@@ -71,7 +71,7 @@ extension ListCommands {
         place = list.position(from: position, count < 0 ? .backwards : .forwards)
         continue
       }
-      // What stands before a removed element keeps its place.
+      // Positions before the removed element stay valid.
       let previous = count < 0 ? list.position(from: position, .backwards) : nil
       let next = list.remove(position, heap: call.heap)
       place = count < 0 ? previous : next
@@ -91,7 +91,7 @@ extension ListCommands {
     guard let (entry, list) = try call.findList(call[1], forWriting: true) else { return .ok }
     let kept = indexes(start, stop, count: list.count)
     guard kept.count < list.count else {
-      // Redis tells watchers and subscribers of a trim that trims nothing, but does not log it.
+      // For a trim that removes nothing, Redis notifies watchers and subscribers but logs nothing.
       call.keyspace.watches.touched(call[1], databaseIndex: call.client.databaseIndex)
       call.notify(call[1], "ltrim", .list)
       return .ok
@@ -103,8 +103,8 @@ extension ListCommands {
     return .ok
   }
 
-  /// The indexes from `start` to `stop`, both included, negative from the end; `0 ..< 0` if there
-  /// are none.
+  /// The inclusive range from `start` to `stop`, where negative indexes count from the end; `0 ..<
+  /// 0` if it is empty.
   private static func indexes(_ start: Int64, _ stop: Int64, count: Int) -> Range<Int> {
     let first = max(Int(start) < 0 ? count + Int(start) : Int(start), 0)
     let last = min(Int(stop) < 0 ? count + Int(stop) : Int(stop), count - 1)
@@ -115,11 +115,11 @@ extension ListCommands {
 /// LPOS key element [RANK rank] [COUNT count] [MAXLEN length]
 enum ListSearch {
   private struct Options {
-    /// Which match comes first in the answer; negative from the end.
+    /// The rank of the first match to return. A negative rank searches from the tail.
     var rank = 1
-    /// How many matches; 0 for all, nil for one without an array.
+    /// The number of matches to return: 0 for all, nil for a single match that is not in an array.
     var count: Int?
-    /// How many elements to look at; 0 for all.
+    /// The maximum number of elements to examine; 0 for all.
     var maximumLength = 0
   }
 
@@ -155,7 +155,7 @@ enum ListSearch {
     while index < call.count {
       guard index + 1 < call.count else { throw .syntax }
       if call.isWord(index, "rank") {
-        // The least integer has no magnitude: Redis takes any match from the end for it.
+        // `Int64.min` cannot be negated. Redis treats it like a rank of -1.
         let rank = try call.integer(at: index + 1)
         options.rank = rank == .min ? -1 : Int(rank)
         if options.rank == 0 { throw .rankZero }

@@ -84,7 +84,7 @@ extension CommandTable {
   ]
 }
 
-/// One end of a list, as LEFT and RIGHT name it.
+/// An end of a list: LEFT or RIGHT.
 enum ListEnd {
   case first, last
 
@@ -102,9 +102,9 @@ enum ListEnd {
 
   var pushEvent: StaticString { self == .first ? "lpush" : "rpush" }
 
-  /// LEFT or RIGHT.
+  /// The argument for this end: LEFT or RIGHT.
   var word: [UInt8] { Array((self == .first ? "LEFT" : "RIGHT").utf8) }
 
-  /// LPOP or RPOP.
+  /// The command that pops from this end: LPOP or RPOP.
   var popWord: [UInt8] { Array((self == .first ? "LPOP" : "RPOP").utf8) }
 }

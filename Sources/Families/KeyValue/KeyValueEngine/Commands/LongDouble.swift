@@ -1,15 +1,15 @@
 import CLongDouble
 import EngineAPI
 
-/// The numbers of INCRBYFLOAT and HINCRBYFLOAT: Redis computes them in C's long double and prints
-/// 17 decimals. As in Redis, the last digits can differ between processor architectures.
+/// A number for INCRBYFLOAT and HINCRBYFLOAT. Redis computes them as C `long double` and prints 17
+/// decimals. As in Redis, the last digits can differ between processor architectures.
 struct LongDouble {
   /// Redis's limit, which is enough for the digits of the largest number.
   private static let textSizeMax = 5120
 
   private var value = long_double()
 
-  /// Zero.
+  /// Creates the value zero.
   init() {}
 
   /// - Throws: `ERR value is not a valid float`.
@@ -28,7 +28,7 @@ struct LongDouble {
     return sum
   }
 
-  /// Up to 17 decimals, without trailing zeros.
+  /// The number with up to 17 decimals and no trailing zeros.
   var text: String {
     var letters = [CChar](repeating: 0, count: Self.textSizeMax)
     let count = Int(long_double_print(value, &letters, Self.textSizeMax))

@@ -2,10 +2,10 @@ import EngineAPI
 
 /// LCS: the longest common subsequence of two strings.
 ///
-/// **Source:** the dynamic programme of Wagner & Fischer 1974, as in Redis's t_string.c, whose
-/// order of preferences decides which of several longest ones is answered.
+/// **Source:** the dynamic programming algorithm of Wagner & Fischer 1974, as in Redis's
+/// t_string.c, whose tie-breaking determines which of several longest subsequences is returned.
 enum LongestCommonSubsequence {
-  /// As in Redis, the table must not be larger.
+  /// The maximum size of the dynamic programming table, as in Redis.
   static let tableSizeMax = 512 << 20
 
   private struct Options {
@@ -47,7 +47,7 @@ enum LongestCommonSubsequence {
     return answer(matches, length: length, options, asMap: call.client.protocolVersion == 3)
   }
 
-  /// Walks the table back from its end, collecting the subsequence and its unbroken stretches.
+  /// Backtracks through the table, collecting the subsequence and its contiguous ranges.
   private static func walk(
     _ first: [UInt8], _ second: [UInt8], _ table: [UInt32], _ options: Options
   ) -> ([UInt8], [Match]) {

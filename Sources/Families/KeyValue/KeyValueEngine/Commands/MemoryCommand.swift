@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// MEMORY: what values take.
+/// MEMORY: reports memory usage.
 enum MemoryCommand {
   static func run(_ call: Call) throws(EngineError) -> Reply {
     switch call[1].text.lowercased() {
@@ -58,7 +58,7 @@ enum MemoryCommand {
 }
 
 extension Entry {
-  /// The key with its value, its slot in the table and its place in the expiry queue.
+  /// The memory used by the key, its value, its hash table slot and its expiry queue entry.
   var memoryBytes: Int {
     let own = Heap.chunkSize(of: sizeBytes) + 8 + (hasExpiry ? 8 : 0)
     switch kind {

@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// The forms of numbers that sorted sets meet most.
+/// Fast paths for parsing and formatting the most common sorted set scores.
 extension NumberText {
-  /// Ten to the power of an index, exactly.
+  /// The powers of ten that a double represents exactly.
   private static let powersOfTen: [Double] = [
     1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17,
     1e18, 1e19, 1e20, 1e21, 1e22,
   ]
 
-  /// A decimal without exponent whose digits fit in a double: then one division is exact to the
-  /// last bit. Nil for all other forms.
+  /// Parses a decimal without an exponent whose digits fit in a double, so that a single division
+  /// is correctly rounded. Returns nil for all other forms.
   ///
   /// **Source:** Clinger, "How to read floating point numbers accurately", PLDI 1990.
   static func plainDecimal(_ word: Word) -> Double? {
@@ -36,11 +36,10 @@ extension NumberText {
     return word[0] == UInt8(ascii: "-") ? -magnitude : magnitude
   }
 
-  /// What `%.17g` prints for a number that is not whole and has neither too large nor too small an
-  /// exponent; nil for the others.
+  /// Formats a non-integer of moderate magnitude like `%.17g`; nil for other numbers.
   ///
-  /// The number is m · 2^-s, so its 17 digits are m · 10^d / 2^s, rounded to even: below 10^17 and
-  /// down to 10^-4 that is exact in 128 bits.
+  /// The number is m · 2^-s, so its 17 digits are m · 10^d / 2^s, rounded to even. For numbers from
+  /// 10^-4 up to 10^17, this is exact in 128 bits.
   static func plainText(_ value: Double) -> [UInt8]? {
     let magnitude = value.magnitude
     guard magnitude >= 1e-4, magnitude < 1e15, magnitude != magnitude.rounded(.down) else {
@@ -72,7 +71,7 @@ extension NumberText {
     return UInt128(power)
   }
 
-  /// Digits with the point so many places from their end, without trailing zeros.
+  /// Formats `digits` with `decimals` digits after the point, dropping trailing zeros.
   private static func plainText(_ digits: UInt64, decimals: Int, isNegative: Bool) -> [UInt8] {
     var rest = digits
     var decimalsLeft = decimals
@@ -100,7 +99,7 @@ extension NumberText {
     }
   }
 
-  /// Whether a decimal or hexadecimal mantissa is not zero.
+  /// Whether a decimal or hexadecimal mantissa is nonzero.
   static func hasNonzeroDigit(_ body: String) -> Bool {
     let isHexadecimal = body.hasPrefix("0x")
     let mantissa = body.dropFirst(isHexadecimal ? 2 : 0).prefix {
@@ -109,9 +108,9 @@ extension NumberText {
     return mantissa.contains { $0 != "0" && $0 != "." }
   }
 
-  /// A bound of a range: as ``double(_:)``, but blanks may stand in front, nothing at all is 0, and
-  /// what is out of range is infinite. Redis calls strtod and looks only at what is left,
-  /// so a NUL byte ends the number.
+  /// Parses a range bound. Unlike ``double(_:)``, it allows leading whitespace, reads an empty
+  /// string as 0 and overflows to infinity. A NUL byte ends the number, because Redis calls
+  /// `strtod` and checks only the next character.
   static func leadingDouble(_ word: Word) -> Double? {
     let word = Word(rebasing: word.prefix { $0 != 0 })
     if word.count == 0 { return 0 }
@@ -125,7 +124,7 @@ extension NumberText {
 }
 
 extension Call {
-  /// A score as an answer: a bulk string, in RESP3 a double.
+  /// The reply for a score: a bulk string in RESP2, a double in RESP3.
   @inline(__always)
   func scoreReply(_ score: Double) -> Reply {
     if client.protocolVersion == 3 { return .double(NumberText.text(score)) }

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Numbers as Redis reads and prints them.
+/// Parses and formats numbers as Redis does.
 enum NumberText {
-  /// A double in the forms that C's strtod takes (decimal, exponent, hexadecimal, inf), the whole
-  /// word and nothing else; nil for NaN.
+  /// Parses the whole word as a double in any form that C's `strtod` accepts (decimal, exponent,
+  /// hexadecimal, inf); nil for NaN.
   static func double(_ word: Word) -> Double? {
     guard word.count > 0, word.count <= 5 << 10, word[0] > 0x20, !word.contains(0) else {
       return nil
@@ -13,13 +13,13 @@ enum NumberText {
     let body = text.drop { $0 == "+" || $0 == "-" }.lowercased()
     if body == "inf" || body == "infinity" { return text.hasPrefix("-") ? -.infinity : .infinity }
     guard !body.hasPrefix("n"), let value = Double(text), !value.isNaN else { return nil }
-    // Out of range, as strtod says by ERANGE.
+    // Reject overflow and underflow, for which `strtod` sets ERANGE.
     if value.isInfinite { return nil }
     if value == 0, hasNonzeroDigit(body) { return nil }
     return value
   }
 
-  /// A score as Redis 7.0 prints it: C's `%.17g`.
+  /// Formats a score as Redis 7.0 does, with C's `%.17g`.
   static func text(_ value: Double) -> String {
     if value.isInfinite { return value > 0 ? "inf" : "-inf" }
     if value == value.rounded(.towardZero), value.magnitude < 1e17 {
@@ -29,7 +29,7 @@ enum NumberText {
       ?? Math.format(value, significantDigits: 17)
   }
 
-  /// What INCRBYFLOAT and HINCRBYFLOAT print: 17 decimals, trailing zeros removed.
+  /// Formats a number as INCRBYFLOAT does: 17 decimals, with trailing zeros removed.
   static func fixedText(_ value: Double) -> String {
     if value.isInfinite { return value > 0 ? "inf" : "-inf" }
     var text = Math.format(value, decimals: 17)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// OBJECT: how a value is kept.
+/// OBJECT: inspects the internal representation of a value.
 enum ObjectCommand {
   private static let helpLines = [
     "OBJECT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
@@ -46,7 +46,7 @@ enum ObjectCommand {
     return .integer(Int64(call.keyspace.frequency(entry, now: call.now)))
   }
 
-  /// Redis shares the integers 0 to 9999 and says so with this number.
+  /// The reference count. Redis reports `INT_MAX` for the shared integers 0 to 9999.
   private static func refcount(_ entry: Entry) -> Int64 {
     guard entry.kind == .integerString else { return 1 }
     let value = Int64(bitPattern: entry.payload)

@@ -53,7 +53,7 @@ extension CommandTable {
   ]
 }
 
-/// Channels and patterns that a session listens to.
+/// Pub/Sub commands that manage a session's channel and pattern subscriptions.
 enum Subscriptions {
   private static let helpLines = [
     "PUBSUB <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
@@ -76,7 +76,7 @@ enum Subscriptions {
   static func change(
     _ call: Call, _ word: String, _ names: [[UInt8]], _ apply: (KeyValueSession, [UInt8]) -> Void
   ) -> Reply {
-    // Sharded channels are counted by themselves.
+    // Shard channels are counted separately.
     let isSharded = ["ssubscribe", "sunsubscribe"].contains(word)
     let count = {
       Int64(isSharded ? call.client.shardChannels.count : call.client.subscriptionCount)

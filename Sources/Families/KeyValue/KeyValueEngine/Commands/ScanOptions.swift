@@ -1,20 +1,19 @@
 import EngineAPI
 import RegularExpressions
 
-/// The arguments of SCAN, SSCAN, HSCAN and ZSCAN behind the cursor: MATCH, COUNT and, for SCAN,
-/// TYPE.
+/// The options after the cursor in SCAN, SSCAN, HSCAN and ZSCAN: MATCH, COUNT and, for SCAN, TYPE.
 struct ScanOptions {
-  /// Nil lets everything pass.
+  /// The MATCH pattern; nil matches everything.
   private(set) var pattern: Word?
-  /// About how many elements to answer.
+  /// The COUNT hint: roughly how many elements to return.
   private(set) var count = 10
-  /// SCAN's TYPE.
+  /// The TYPE option of SCAN.
   private(set) var typeName: Word?
-  /// HSCAN's NOVALUES.
+  /// The NOVALUES option of HSCAN.
   private(set) var omitsValues = false
   private let interrupt: InterruptFlag
 
-  /// - Parameter index: where the options begin.
+  /// - Parameter index: the index of the first option.
   init(_ call: Call, from index: Int, takesType: Bool = false, takesNoValues: Bool = false)
     throws(EngineError)
   {
@@ -42,7 +41,7 @@ struct ScanOptions {
     }
   }
 
-  /// A cursor as C's strtoul takes it, the whole word and nothing else.
+  /// Parses the whole word as a cursor, following C's `strtoul`.
   static func cursor(_ word: Word) throws(EngineError) -> UInt64 {
     var index = 0
     var isNegative = false
@@ -68,12 +67,12 @@ struct ScanOptions {
     return Glob.matches(pattern, word, interrupt: interrupt)
   }
 
-  /// Walks a table from a cursor until about ``count`` entries were met, matching or not.
-  /// - Returns: where to go on, 0 at the end.
+  /// Scans a table from a cursor until about ``count`` entries have been visited, matching or not.
+  /// - Returns: the next cursor, or 0 when the scan is complete.
   func scan(_ table: EntryTable, from start: UInt64, _ visit: (Entry) -> Void) -> UInt64 {
     var cursor = start
     var metCount = 0
-    // As in Redis: a sparse table must not make one call long.
+    // As in Redis, limit the slots visited so that a sparse table cannot make one call slow.
     var slotsLeft = min(count, 1 << 32) * 10
     repeat {
       let stretch = max(1, count - metCount)
@@ -86,7 +85,7 @@ struct ScanOptions {
     return cursor
   }
 
-  /// What SCAN commands answer.
+  /// The reply of a SCAN command: the next cursor and the elements.
   static func reply(_ cursor: UInt64, _ elements: [Reply]) -> Reply {
     .array([.text(String(cursor)), .array(elements)])
   }

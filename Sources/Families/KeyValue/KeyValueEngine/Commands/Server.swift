@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// What this server says it is.
+/// The identity that the server reports to clients.
 enum ServerFacts {
-  /// The release whose commands the family has. Clients enable features by this number.
+  /// The Redis release whose commands Loupe implements. Clients enable features based on it.
   static let version = "7.4.7"
 }
 
@@ -69,7 +69,7 @@ extension CommandTable {
     return .array([.integer(1), .integer(0)])
   }
 
-  /// Commands of Redis that Loupe leaves out, each with an error that says so.
+  /// Redis commands that Loupe does not implement. Each fails with an explanatory error.
   private static let absent: [Command] = [
     ("acl", "access control"),
     ("module", "loading modules"), ("replicaof", "replication by command"),
@@ -82,7 +82,7 @@ extension CommandTable {
     let flags: Command.Flags = name == "shutdown" ? [.admin, .notInTransaction] : .admin
     return Command(name, -1, flags, .none) { (call) throws(EngineError) in
       if let reply = try call.delegatedReply() { return reply }
-      // Clients look at these when they connect, and the answer is true.
+      // Clients send these subcommands when they connect, and Loupe can reply accurately.
       let subcommand = call.count == 2 ? call[1].text.lowercased() : ""
       switch (name, subcommand) {
       case ("acl", "whoami"): return .text("default")
@@ -96,7 +96,7 @@ extension CommandTable {
   }
 }
 
-/// SLOWLOG: commands that took long.
+/// SLOWLOG: the log of slow commands.
 enum SlowlogCommand {
   static func run(_ call: Call) throws(EngineError) -> Reply {
     switch call[1].text.lowercased() {
@@ -139,7 +139,7 @@ enum SlowlogCommand {
   }
 }
 
-/// DEBUG: the few parts that have a meaning here.
+/// DEBUG: the few subcommands that apply to Loupe.
 enum DebugCommand {
   static func run(_ call: Call) throws(EngineError) -> Reply {
     switch call[1].text.lowercased() {
@@ -163,11 +163,11 @@ enum DebugCommand {
     }
   }
 
-  /// A command that writes runs to its end.
+  /// The size limit of DEBUG POPULATE, needed because a write command cannot be interrupted.
   private static let populatedSizeBytesMax: Int64 = 1 << 30
 
-  /// DEBUG POPULATE count [prefix [size]]: new string keys `prefix:0`, `prefix:1` … Those that are
-  /// there stay as they are.
+  /// DEBUG POPULATE count [prefix [size]]: creates the string keys `prefix:0`, `prefix:1` and so
+  /// on. Existing keys are not changed.
   ///
   /// **Source:** Redis 7.0, debug.c.
   private static func populate(_ call: Call) throws(EngineError) -> Reply {

@@ -57,7 +57,7 @@ enum SetCommand {
       }
       index += 1
     }
-    // The number is looked at only after all options have been understood.
+    // Validate the expiry time only after all options have been parsed.
     if let timed {
       options.expiry = try timed.unit.expiry(timed.word, now: call.now, command: "set")
     }

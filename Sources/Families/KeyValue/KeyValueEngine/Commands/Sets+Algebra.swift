@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// SINTER, SUNION and SDIFF, answered, stored or counted.
+/// SINTER, SUNION and SDIFF, with their STORE and CARD variants.
 enum SetAlgebra {
   enum Operation {
     case intersection, union, difference
@@ -63,7 +63,7 @@ enum SetAlgebra {
     return .integer(count)
   }
 
-  // MARK: - The three operations
+  // MARK: - Set operations
 
   private static func find(_ call: Call, _ keys: Words) throws(EngineError) -> [SetValue?] {
     var sets: [SetValue?] = []
@@ -72,7 +72,7 @@ enum SetAlgebra {
     return sets
   }
 
-  /// A set that stands in no table yet.
+  /// Computes the result as a set that is not yet in the keyspace.
   private static func result(
     _ call: Call, _ key: Word, _ sets: [SetValue?], _ operation: Operation
   ) throws(EngineError) -> SetValue {
@@ -109,7 +109,7 @@ enum SetAlgebra {
     return result
   }
 
-  /// Calls for the members of the smallest set that all others have too.
+  /// Calls `body` for each member of the intersection, iterating over the smallest set.
   private static func forEachShared(_ sets: [SetValue?], _ body: (Word) -> Bool) {
     let present = sets.compactMap { $0 }
     guard present.count == sets.count else { return }

@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// SPOP and SRANDMEMBER. What SPOP drew is logged as SREM, because it depends on how members lie in
-/// memory.
+/// SPOP and SRANDMEMBER. SPOP is logged as SREM, because the members that it picks depend on the
+/// memory layout.
 enum SetDraws {
   private static let removalWord = Array("SREM".utf8)
   private static let deletionWord = Array("DEL".utf8)
 
-  /// How many draws with repetition one command may ask for: an answer has to fit memory, which
-  /// Redis leaves to the caller.
+  /// The maximum count for sampling with repetition, so that the reply fits in memory. Redis leaves
+  /// this to the caller.
   static let repeatedCountMax = 1 << 26
 
   // MARK: - SPOP
@@ -74,9 +74,9 @@ enum SetDraws {
     return .array(set.randomMembers(count, &call.keyspace.random).map { .bulk($0) })
   }
 
-  /// Draws `count` elements, each at most once.
+  /// Samples `count` elements without replacement.
   ///
-  /// **Source:** Knuth, TAOCP vol. 2, §3.4.2, algorithm P, broken off.
+  /// **Source:** Knuth, TAOCP vol. 2, §3.4.2, Algorithm P (Fisher–Yates), stopped early.
   static func shuffledPrefix<Element>(
     _ elements: [Element], _ count: Int, _ random: inout SeededRandom
   ) -> [Element] {

@@ -75,7 +75,7 @@ extension Call {
       integersMax: keyspace.settings.pointee.setIntegersMax, expectedCount: expectedCount)
   }
 
-  /// The set of a key, if it is there.
+  /// The set stored at a key; nil if the key does not exist.
   @inline(__always)
   func findSet(_ key: Word, forWriting: Bool = false) throws(EngineError) -> SetValue? {
     guard let entry = forWriting ? findForWriting(key) : find(key) else { return nil }
@@ -83,12 +83,12 @@ extension Call {
     return setValue(entry)
   }
 
-  /// Makes a new key that holds an empty set, to be filled at once.
+  /// Creates a key with an empty set, which the caller must fill immediately.
   func insertSet(_ key: Word) -> SetValue {
     setValue(insert(key, kind: .integerSet, payload: IntegerSet(heap: heap).payload))
   }
 
-  /// A set in RESP3, an array in RESP2.
+  /// A set reply in RESP3, or an array in RESP2.
   func setReply(_ elements: [Reply]) -> Reply {
     client.protocolVersion == 3 ? .set(elements) : .array(elements)
   }
@@ -140,7 +140,7 @@ enum SetCommands {
     let options = try ScanOptions(call, from: 3)
     var replies: [Reply] = []
     guard set.entry.kind == .tableSet else {
-      // An integer set is small: all of it at once, whatever the cursor.
+      // An intset is small, so return all of it regardless of the cursor.
       set.visit { if options.matches($0) { replies.append(.bulk($0.copied)) } }
       return ScanOptions.reply(0, replies)
     }

@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// By what SORT orders elements.
+/// The sort order of a SORT command.
 struct SortOrder {
-  /// What to compare instead of the elements: see ``Call/lookup(_:_:)``.
+  /// The BY pattern that yields each element's sort key; see ``Call/lookup(_:_:)``.
   let pattern: Word?
   let isAlphabetic: Bool
   let isDescending: Bool
-  /// Elements that compare equal stay in their order; otherwise their bytes decide.
+  /// Whether ties keep their original order. Otherwise they are broken bytewise.
   let isStable: Bool
-  /// Set while it sorts, it makes every comparison say the same, so that the sort ends at once; the
-  /// caller looks at it afterwards.
+  /// If set during the sort, all comparisons return the same result so that the sort ends quickly.
+  /// The caller checks the flag afterward.
   let interrupt: InterruptFlag
 
   /// - Throws: `ERR One or more scores can't be converted into double`.
@@ -73,7 +73,7 @@ struct SortOrder {
     withWord(left) { left in withWord(right) { left.compared(to: $0) } }
   }
 
-  /// A number as C's strtod reads it: blanks may come first, and nothing at all is 0.
+  /// Parses a number like C's `strtod`: leading whitespace is allowed, and an empty string is 0.
   private static func number(_ word: Word) -> Double? {
     var start = 0
     while start < word.count, word[start] == 0x20 || (0x09...0x0D).contains(word[start]) {
@@ -82,15 +82,15 @@ struct SortOrder {
     guard word.count > 0 else { return 0 }
     guard start < word.count else { return nil }
     guard let value = NumberText.double(Word(rebasing: word[start...])) else { return nil }
-    // Too big for a double, unless it says infinity.
+    // An infinite result is an overflow unless the text spells out infinity.
     let isOutOfRange = value.isInfinite && word.contains { $0 >= 0x30 && $0 <= 0x39 }
     return isOutOfRange ? nil : value
   }
 }
 
 extension Call {
-  /// What a pattern of SORT gives for an element: `#` the element itself, `weight_*` a key's
-  /// string, `object_*->field` a hash's field.
+  /// Resolves a SORT pattern for an element: `#` is the element itself, `weight_*` a string key's
+  /// value, and `object_*->field` a hash field.
   func lookup(_ pattern: Word, _ element: [UInt8]) -> [UInt8]? {
     if pattern.count == 1, pattern[0] == UInt8(ascii: "#") { return element }
     guard let star = pattern.firstIndex(of: UInt8(ascii: "*")) else { return nil }
@@ -107,7 +107,7 @@ extension Call {
     }
   }
 
-  /// Where `->` stands behind the star, if a field's name follows it.
+  /// The index of the `->` after the `*`, if a field name follows it.
   private static func arrow(in pattern: Word, after star: Int) -> Int? {
     var index = star + 1
     while index + 1 < pattern.count {

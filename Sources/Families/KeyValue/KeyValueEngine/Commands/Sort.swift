@@ -18,9 +18,9 @@ extension CommandTable {
 /// Elements are copied out before anything is looked up, because a lookup may remove an expired
 /// key.
 ///
-/// **Source:** Redis, sort.c. **Differs:** elements of sets and sorted sets that compare equal are
-/// ordered by their bytes (Redis leaves them as its tables have them), so that what is stored can
-/// be replayed; ALPHA compares bytes, as Redis does in the C locale.
+/// **Source:** Redis, sort.c. **Differs:** ties among elements of sets and sorted sets are broken
+/// bytewise (Redis keeps its table order), so that STORE is deterministic on replay. ALPHA compares
+/// bytes, as Redis does in the C locale.
 enum SortCommand {
   struct Options {
     var pattern: Word?
@@ -30,7 +30,7 @@ enum SortCommand {
     var isDescending = false
     var isAlphabetic = false
     var destination: Word?
-    /// A constant pattern says: leave the order as it is.
+    /// Set by a BY pattern without `*`, which disables sorting.
     var isUnsorted = false
   }
 
@@ -39,7 +39,7 @@ enum SortCommand {
     let entry = call.find(call[1])
     if let entry, !entry.isSortable { throw .wrongType }
     if options.isUnsorted, entry?.isSet == true, options.destination != nil {
-      // The order of a set is arbitrary; what is stored must not be.
+      // A set's order is arbitrary, but a stored result must be deterministic.
       options.isUnsorted = false
       options.isAlphabetic = true
       options.pattern = nil
@@ -48,7 +48,7 @@ enum SortCommand {
     entry?.forEachElement { if !call.isInterrupted { elements.append($0.copied) } }
     let isList = entry?.kind == .quickList
     if options.isUnsorted {
-      // Only lists and sorted sets have an order that can be turned.
+      // Only lists and sorted sets have an order that can be reversed.
       if options.isDescending, entry?.isSet == false { elements.reverse() }
     } else {
       let order = SortOrder(
@@ -86,7 +86,7 @@ enum SortCommand {
         index += 1
       } else if call.isWord(index, "by"), following >= 1 {
         options.pattern = call[index + 1]
-        // Redis never takes this back when another BY follows.
+        // As in Redis, a later BY does not re-enable sorting.
         if !call[index + 1].contains(UInt8(ascii: "*")) {
           options.isUnsorted = true
         } else {
@@ -111,9 +111,9 @@ enum SortCommand {
     return start..<start + Int(min(options.limitCount, Int64(count - start)))
   }
 
-  // MARK: - Answering
+  // MARK: - Replies
 
-  /// The elements, or what the GET patterns give for each.
+  /// The elements or, with GET, each pattern's value for each element.
   private static func answers(
     _ elements: ArraySlice<[UInt8]>, _ options: Options, _ call: Call
   ) throws(EngineError) -> [Reply] {
@@ -141,7 +141,7 @@ enum SortCommand {
     let list = call.insertList(key)
     for reply in replies {
       var bytes: [UInt8] = []
-      // What a pattern did not find is stored as an empty string.
+      // A missing GET value is stored as an empty string.
       if case .bulk(let found) = reply { bytes = found }
       withWord(bytes) { list.append($0, limit: call.nodeLimit, heap: call.heap) }
     }
@@ -154,7 +154,7 @@ enum SortCommand {
 extension Entry {
   var isSet: Bool { kind == .integerSet || kind == .tableSet }
 
-  /// Whether SORT takes it.
+  /// Whether SORT accepts a value of this type.
   var isSortable: Bool {
     switch kind {
     case .quickList, .integerSet, .tableSet, .packedSortedSet, .treeSortedSet: true

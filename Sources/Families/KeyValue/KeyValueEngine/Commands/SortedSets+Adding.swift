@@ -5,12 +5,12 @@ enum SortedSetAdding {
   private struct Options {
     var rules: SortedSet.Rules
     var countsChanges = false
-    /// Where the first score is.
+    /// The index of the first score argument.
     var firstIndex = 2
   }
 
   static func run(_ call: Call, rules: SortedSet.Rules) throws(EngineError) -> Reply {
-    // Nearly every call is this one.
+    // Fast path for the common case: one member and no options.
     if call.count == 4, rules.isEmpty, let score = NumberText.plainDecimal(call[2]) {
       return try addOne(call, score)
     }
@@ -79,7 +79,7 @@ enum SortedSetAdding {
     }
   }
 
-  /// Adds all pairs, whose scores have been checked.
+  /// Adds all score-member pairs. The scores have already been validated.
   private static func add(_ call: Call, _ options: Options) throws(EngineError) -> Reply {
     let increments = options.rules.contains(.increments)
     let present = try call.findSortedSetForWriting(call[1])

@@ -10,7 +10,7 @@ enum SortedSetOperation {
     func applied(_ first: Double, _ second: Double) -> Double {
       switch self {
       case .sum:
-        // Infinities of both signs: Redis makes it 0.
+        // As in Redis, the sum of +inf and -inf is 0.
         (first + second).isNaN ? 0 : first + second
       case .minimum: second < first ? second : first
       case .maximum: second > first ? second : first
@@ -22,11 +22,11 @@ enum SortedSetOperation {
     var sources: [ScoredSource] = []
     var aggregate = Aggregate.sum
     var hasScores = false
-    /// ZINTERCARD's bound; 0 for none.
+    /// The LIMIT of ZINTERCARD; 0 for no limit.
     var limit = 0
   }
 
-  /// What may stand behind the keys.
+  /// The command variant, which determines the options allowed after the keys.
   private enum Role { case read, store, count }
 
   static func read(_ call: Call, _ kind: Kind) throws(EngineError) -> Reply {
@@ -83,7 +83,7 @@ enum SortedSetOperation {
     }
     try parseOptions(call, kind, role, from: end, into: &request)
     if kind != .difference {
-      // Smallest first, as Redis does: it decides in which order scores are added up.
+      // Sort the sources by size, as Redis does. This fixes the order in which scores are summed.
       let order = request.sources.indices.sorted {
         let (first, second) = (request.sources[$0].count, request.sources[$1].count)
         return first != second ? first < second : $0 < $1
@@ -131,9 +131,9 @@ enum SortedSetOperation {
     throw .syntax
   }
 
-  // MARK: - Evaluating
+  // MARK: - Evaluation
 
-  /// - Returns: the result, the caller's to free or to store.
+  /// - Returns: the result, which the caller must free or store.
   private static func evaluate(
     _ call: Call, _ kind: Kind, _ request: Request
   ) throws(EngineError) -> UnsafeMutablePointer<TreeSortedSet> {
@@ -179,7 +179,7 @@ enum SortedSetOperation {
     }
   }
 
-  /// Calls for the members that all sources have, until the body says that it has enough.
+  /// Calls `body` for each member of the intersection until it returns false.
   private static func intersect(_ request: Request, _ body: (Word, Double) -> Bool) {
     guard let first = request.sources.first else { return }
     var wantsMore = true

@@ -29,8 +29,8 @@ enum SortedSetPopping {
       pairs, isNested: call.client.protocolVersion == 3 && call.count == 3)
   }
 
-  /// Takes members out at one end and says so.
-  /// - Returns: members and scores in turn.
+  /// Pops members from one end and reports the change.
+  /// - Returns: alternating members and scores.
   private static func take(
     _ call: Call, _ set: SortedSet, _ count: Int, _ end: End
   ) -> [Reply] {
@@ -48,9 +48,9 @@ enum SortedSetPopping {
     return pairs
   }
 
-  // MARK: - Several keys
+  // MARK: - Popping from several keys
 
-  /// ZMPOP and, with a time-out before the count of keys, BZMPOP.
+  /// ZMPOP, and BZMPOP, which has a timeout before the key count.
   static func popFromFirst(_ call: Call, countIndex: Int) throws(EngineError) -> Reply {
     guard let keyCount = call[countIndex].integer, keyCount > 0 else { throw .keyCountNotPositive }
     guard keyCount < call.count - countIndex - 1,
@@ -96,7 +96,7 @@ enum SortedSetPopping {
     return call.block(on: keys, timeoutMilliseconds: timeout, timeoutReply: .nullArray)
   }
 
-  /// The set of a key. A command that waits goes on waiting if its key got something else.
+  /// The sorted set at a key. A blocked command stays blocked if the key now holds another type.
   private static func servable(_ call: Call, _ key: Word) throws(EngineError) -> SortedSet? {
     if call.client.retriedKey != nil, call.findForWriting(key)?.isSortedSet == false { return nil }
     return try call.findSortedSetForWriting(key)

@@ -4,7 +4,7 @@ import EngineAPI
 enum SortedSetRangeCommand {
   enum By { case rank, score, member }
 
-  /// What a command's name says already; nil is for its options to say.
+  /// The options implied by the command's name. A nil field is set by the arguments.
   struct Form: Sendable {
     var by: By?
     var isReversed: Bool?
@@ -151,7 +151,8 @@ enum SortedSetRangeCommand {
     }
   }
 
-  /// Two indexes, from the end if negative, as a range of ranks; empty if they name nothing.
+  /// Converts inclusive indexes, negative ones counting from the end, to a possibly empty range of
+  /// ranks.
   static func ranks(_ first: Int64, _ last: Int64, count: Int) -> Swift.Range<Int> {
     let count = Int64(count)
     let start = max(first < 0 ? first + count : first, 0)
@@ -160,7 +161,7 @@ enum SortedSetRangeCommand {
     return Int(start)..<Int(end + 1)
   }
 
-  /// LIMIT: so many, after some are skipped, in the direction of the walk.
+  /// Applies LIMIT's offset and count in the direction of iteration.
   private static func limited(
     _ ranks: Swift.Range<Int>, _ request: Request, _ isReversed: Bool
   ) -> Swift.Range<Int> {

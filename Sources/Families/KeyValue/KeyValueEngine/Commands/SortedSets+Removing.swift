@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// ZREM and ZREMRANGEBY….
+/// ZREM and the ZREMRANGEBY commands.
 enum SortedSetRemoving {
   static func remove(_ call: Call) throws(EngineError) -> Reply {
     guard let set = try call.findSortedSetForWriting(call[1]) else { return .integer(0) }
@@ -41,7 +41,7 @@ enum SortedSetRemoving {
     return .integer(Int64(ranks.count))
   }
 
-  /// Says what was done to a set, and removes it if it is empty now.
+  /// Reports a change to a sorted set, and deletes the key if the set is now empty.
   static func finish(_ call: Call, _ set: SortedSet, _ event: StaticString) {
     call.changed(set.entry.key, event, .sortedSet)
     if set.count == 0 { call.removeEmptied(set.entry) }

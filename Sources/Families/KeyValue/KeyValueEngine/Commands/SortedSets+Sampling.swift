@@ -48,7 +48,7 @@ enum SortedSetSampling {
     set.forEach(rank..<rank + 1, body)
   }
 
-  /// So many different numbers below a bound, each choice as likely as any other.
+  /// Samples `count` distinct ranks below `bound`, uniformly at random.
   ///
   /// **Source:** Floyd, in Bentley's "Programming pearls", CACM 30 (9), 1987.
   private static func distinctRanks(

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What ZUNION and its kin read: a sorted set, or a set whose members all score 1.
+/// An input of ZUNION, ZINTER or ZDIFF: a sorted set, or a set whose members all have score 1.
 struct ScoredSource {
   enum Value {
     case absent

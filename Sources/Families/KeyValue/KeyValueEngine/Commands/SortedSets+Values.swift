@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Finding sorted sets, and putting them under keys.
+/// Helpers that look up and store sorted sets.
 extension Call {
   @inline(__always)
   func sortedSet(_ entry: Entry) -> SortedSet {
@@ -8,7 +8,7 @@ extension Call {
       entry: entry, heap: keyspace.heap, settings: keyspace.settings, seed: keyspace.hashSeed)
   }
 
-  /// The sorted set of a key, for reading; nil if the key is absent.
+  /// The sorted set stored at a key, for reading; nil if the key does not exist.
   @inline(__always)
   func findSortedSet(_ key: Word) throws(EngineError) -> SortedSet? {
     guard let entry = find(key) else { return nil }
@@ -23,12 +23,12 @@ extension Call {
     return sortedSet(entry)
   }
 
-  /// Makes an empty sorted set under a key that is absent.
+  /// Creates an empty sorted set at a key that does not exist.
   func insertSortedSet(_ key: Word) -> SortedSet {
     sortedSet(insert(key, kind: .packedSortedSet, payload: Listpack(heap: heap).payload))
   }
 
-  /// Puts a value under a key, whatever was there, and says so.
+  /// Stores a value at a key, overwriting any existing value, and reports the change.
   func store(
     _ key: Word, _ value: (kind: Entry.Kind, payload: UInt64), _ event: StaticString,
     _ kind: EventClass
@@ -45,8 +45,8 @@ extension Call {
     becameReady(key)
   }
 
-  /// Stores a sorted set that was built apart; an empty one removes the key.
-  /// - Returns: how many members it has, as an answer.
+  /// Stores a computed sorted set. An empty result deletes the key.
+  /// - Returns: an integer reply with the number of members.
   func storeSortedSet(
     _ key: Word, _ set: UnsafeMutablePointer<TreeSortedSet>, _ event: StaticString
   ) -> Reply {
@@ -61,14 +61,14 @@ extension Call {
     return .integer(Int64(count))
   }
 
-  /// Removes the key that a command would have stored its result in, if there had been one.
+  /// Deletes the destination key of a command whose result is empty.
   func removeStored(_ key: Word) {
     guard let present = findForWriting(key) else { return }
     remove(present)
     changed(key, "del", .generic)
   }
 
-  /// Members with their scores in turn; in RESP3, pairs.
+  /// A reply of alternating members and scores, or of member-score pairs if `isNested` (RESP3).
   func flattened(_ pairs: [Reply], isNested: Bool) -> Reply {
     guard isNested else { return .array(pairs) }
     return .array(

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The commands of sorted sets.
+/// The command table entries for sorted sets.
 extension CommandTable {
   static let sortedSets: [Command] =
     sortedSetChanges + sortedSetReads + sortedSetRanges + sortedSetOperations

@@ -67,7 +67,7 @@ enum StreamAdding {
     return .integer(Int64(removed))
   }
 
-  /// What `~` removes depends on how nodes lie, so the log says how much was left.
+  /// Approximate trimming (`~`) depends on the node layout, so log the equivalent exact trim.
   private static func logExactly(_ call: Call, _ options: StreamTrimOptions, _ stream: Stream) {
     var words = (0..<options.boundIndex - 1).map { call[$0].copied }
     words.append([UInt8(ascii: "=")])

@@ -5,7 +5,7 @@ enum StreamClaiming {
   private struct Request {
     var minimumIdle: Int64
     var ids: [StreamID] = []
-    /// As given by IDLE or TIME.
+    /// The delivery time set by the IDLE or TIME option.
     var deliveryTime: Int64?
     var retryCount: Int64 = -1
     var forces = false
@@ -109,7 +109,7 @@ enum StreamClaiming {
     var isOnlyIDs = false
   }
 
-  /// Entries looked at for each that may be answered.
+  /// XAUTOCLAIM scans at most this many pending entries per entry that it may return.
   private static let attemptsPerEntry: Int64 = 10
 
   static func claimIdle(_ call: Call) throws(EngineError) -> Reply {

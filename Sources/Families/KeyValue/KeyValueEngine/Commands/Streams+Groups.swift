@@ -54,7 +54,7 @@ enum StreamGrouping {
 
   private struct Options {
     var makesStream = false
-    /// Nil is -1: unknown.
+    /// The ENTRIESREAD option. Nil means unknown, which Redis writes as -1.
     var entriesRead: Int64?
   }
 
@@ -79,7 +79,7 @@ enum StreamGrouping {
     return options
   }
 
-  /// The stream of the command's key; it must be there.
+  /// The stream at the command's key. Throws if the key does not exist.
   private static func existing(_ call: Call) throws(EngineError) -> UnsafeMutablePointer<Stream> {
     guard let stream = try call.findStreamForWriting(call[2]) else {
       throw .reply(
@@ -118,7 +118,7 @@ enum StreamGrouping {
     return .ok
   }
 
-  /// A stream made for a group is told to watchers, without an event.
+  /// Creating a stream with MKSTREAM notifies watchers but publishes no event.
   private static func keyMade(_ call: Call) {
     call.keyspace.watches.touched(call[2], databaseIndex: call.client.databaseIndex)
   }
@@ -150,7 +150,7 @@ enum StreamGrouping {
     stream.pointee.groups.remove(at: index)
     StreamGroup.free(group, call.heap)
     call.changedQuietly(call[2], "xgroup-destroy")
-    // Those who wait on the group are told that it is gone.
+    // Wake the clients blocked on this group so that they get an error.
     call.becameReady(call[2])
     return .integer(1)
   }

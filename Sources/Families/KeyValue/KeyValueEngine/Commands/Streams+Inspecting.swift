@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// XINFO.
+/// XINFO and its subcommands.
 enum StreamInspecting {
   private static let helpLines = [
     "XINFO <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
@@ -154,7 +154,7 @@ enum StreamInspecting {
     ])
   }
 
-  /// - Parameter count: how many at most; 0 for all.
+  /// - Parameter count: the maximum number of entries; 0 for all.
   private static func pending(
     _ list: PendingList, _ count: Int, _ reply: (StreamID, PendingEntry) -> Reply
   ) -> [Reply] {
@@ -167,9 +167,8 @@ enum StreamInspecting {
 }
 
 extension Stream {
-  /// How many nodes Redis's radix tree would have over the same first IDs: one for each stretch
-  /// that all keys below share, one for each branching, one for each end.
-  /// Counted for the first nodes of a long stream; the others will be alike.
+  /// The number of nodes that Redis's radix tree would have for the same master IDs: one per shared
+  /// prefix, branch point and leaf. For a long stream it is extrapolated from the first nodes.
   fileprivate var radixNodeCount: Int {
     guard nodes.count > 0 else { return 1 }
     let countedMax = 1000

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// XPENDING.
+/// XPENDING, which inspects a consumer group's pending entries list.
 enum StreamPending {
   private struct Range {
     var minimumIdle: Int64 = 0

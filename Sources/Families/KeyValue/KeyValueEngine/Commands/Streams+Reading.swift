@@ -2,12 +2,12 @@ import EngineAPI
 
 /// XREAD and XREADGROUP.
 enum StreamReading {
-  /// A blocked XREAD without COUNT gets no more than this at a time.
+  /// The default COUNT of a read that has blocked.
   private static let blockedCountMax = 1000
 
   private struct Request {
     var count = 0
-    /// Nil does not block; 0 blocks for ever.
+    /// The BLOCK option: nil does not block, and 0 blocks forever.
     var timeoutMilliseconds: Int64?
     var group: Word?
     var consumer: Word?
@@ -16,10 +16,10 @@ enum StreamReading {
     var keyCount = 0
   }
 
-  /// Where to begin in one stream.
+  /// The position at which to start reading one stream.
   private enum Start {
     case after(StreamID)
-    /// `>`: behind what the group has got.
+    /// `>`: after the last entry delivered to the group.
     case new
   }
 
@@ -34,7 +34,7 @@ enum StreamReading {
       guard let entries = try read(call, request, stream, key, start) else { continue }
       replies.append(.bulk(key.copied))
       replies.append(.array(entries))
-      // XREADGROUP has changed the group by now, so it must not fail.
+      // XREADGROUP has already changed the group, so it must not fail here.
       if request.group == nil, starts.count > 1 {
         try call.reserveIfLarge(Reply.array(entries).sizeBytes)
       }
@@ -145,7 +145,7 @@ enum StreamReading {
 
   // MARK: - Reading
 
-  /// - Returns: entries, or nil if the stream has nothing to serve.
+  /// - Returns: the entries, or nil if the stream has none to serve.
   private static func read(
     _ call: Call, _ request: Request, _ stream: UnsafeMutablePointer<Stream>, _ key: Word,
     _ start: Start
@@ -171,7 +171,7 @@ enum StreamReading {
     }
   }
 
-  /// Gives a consumer what its group has not read yet.
+  /// Delivers to a consumer the entries that its group has not read yet.
   private static func deliver(
     _ call: Call, _ request: Request, _ stream: UnsafeMutablePointer<Stream>,
     _ group: UnsafeMutablePointer<StreamGroup>, _ consumer: UnsafeMutablePointer<StreamConsumer>,
@@ -189,7 +189,7 @@ enum StreamReading {
     return replies
   }
 
-  /// Gives a consumer again what is pending for it; of what is deleted, only the ID.
+  /// Redelivers a consumer's pending entries. For a deleted entry, only the ID is returned.
   private static func redeliver(
     _ stream: UnsafeMutablePointer<Stream>, _ consumer: UnsafeMutablePointer<StreamConsumer>,
     from start: StreamID, count: Int, now: Int64
@@ -212,7 +212,7 @@ enum StreamReading {
 
   // MARK: - Blocking
 
-  /// Waits with the IDs of now in place of `$`.
+  /// Blocks the command, with each `$` replaced by the stream's current last ID.
   private static func block(
     _ call: Call, _ request: Request, _ starts: [Start], _ timeout: Int64
   ) -> Reply {
@@ -230,8 +230,8 @@ enum StreamReading {
       on: keys(waiting, request), timeoutMilliseconds: timeout, timeoutReply: .nullArray)
   }
 
-  /// Who waits on a stream: its group, if it has one, and whether an entry that is added now is for
-  /// it.
+  /// Describes a client blocked on a stream: its group, if any, and whether a new entry would be
+  /// delivered to it.
   static func reader(
     _ wait: Wait, of key: [UInt8], _ entry: Entry?, now: Int64
   ) -> (group: [UInt8]?, isServed: Bool) {
@@ -259,7 +259,7 @@ enum StreamReading {
     Array(call.words[request.keyIndex..<request.keyIndex + request.keyCount])
   }
 
-  /// A key on which the command waits got something, or is gone.
+  /// Retries a blocked read after one of its keys became ready or was deleted.
   private static func retry(_ call: Call, _ request: Request) throws(EngineError) -> Reply {
     let keys = keys(call, request)
     let stayBlocked = {
@@ -292,7 +292,7 @@ enum StreamReading {
     return reply(call, [.bulk(key.copied), .array(entries)])
   }
 
-  /// When the log is replayed nothing blocks, and the key is the one that served.
+  /// Logs a served XREADGROUP as a non-blocking read of the key that served it.
   private static func logServed(_ call: Call, _ request: Request, _ key: Word, _ count: Int) {
     var words: [[UInt8]] = [Array("XREADGROUP".utf8), Array("GROUP".utf8)]
     words.append(request.group?.copied ?? [])
@@ -305,7 +305,7 @@ enum StreamReading {
 }
 
 extension Call {
-  /// The consumer of a name, which is seen by this; made if it is not there.
+  /// Finds or creates a consumer, and updates its seen time.
   func consumer(
     _ name: Word, of group: UnsafeMutablePointer<StreamGroup>, _ key: Word
   ) -> UnsafeMutablePointer<StreamConsumer> {

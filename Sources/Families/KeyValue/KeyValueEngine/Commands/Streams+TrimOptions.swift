@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// What XADD and XTRIM take before the entry: NOMKSTREAM, MAXLEN, MINID, LIMIT; and XADD's ID.
+/// The options of XADD and XTRIM (NOMKSTREAM, MAXLEN, MINID, LIMIT) and XADD's ID argument.
 struct StreamTrimOptions {
-  /// The ID of the entry to come.
+  /// The ID argument of XADD.
   enum NewID: Equatable {
     /// `*`
     case automatic
@@ -12,11 +12,11 @@ struct StreamTrimOptions {
   }
 
   private(set) var id = NewID.automatic
-  /// Where XADD's ID is; behind the last word for XTRIM.
+  /// The index of XADD's ID argument; past the last word for XTRIM.
   private(set) var idIndex: Int
   private(set) var isOnlyPresent = false
   private(set) var bound: Stream.Bound?
-  /// Where the bound's value is.
+  /// The index of the MAXLEN or MINID threshold.
   private(set) var boundIndex = 0
   private(set) var isApproximate = false
   private(set) var limit: Int64 = 0
@@ -52,7 +52,7 @@ struct StreamTrimOptions {
     try finish(call, isAdding: isAdding, hasLimit: hasLimit)
   }
 
-  /// - Returns: where the next option is.
+  /// - Returns: the index of the next option.
   private mutating func parseBound(_ call: Call, at start: Int) throws(EngineError) -> Int {
     guard bound == nil else {
       throw .reply(
@@ -105,14 +105,14 @@ struct StreamTrimOptions {
           "ERR syntax error, LIMIT cannot be used without the special ~ option", .syntax)
       }
     } else if isApproximate {
-      // So that one command never takes long: a hundred nodes.
+      // The default LIMIT is 100 nodes' worth of entries, which bounds the work of one command.
       limit = 100 * Int64(call.keyspace.settings.pointee.streamNodeEntriesMax)
       if limit <= 0 { limit = 10_000 }
       limit = min(limit, 1_000_000)
     }
   }
 
-  /// - Returns: how many entries were removed.
+  /// - Returns: the number of entries removed.
   func trim(_ stream: UnsafeMutablePointer<Stream>) -> Int {
     guard let bound else { return 0 }
     return stream.pointee.trim(to: bound, isApproximate: isApproximate, limit: Int(limit))

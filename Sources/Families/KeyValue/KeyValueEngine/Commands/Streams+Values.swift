@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Finding streams, reading IDs, and answering entries.
+/// Helpers that look up streams, parse IDs and build entry replies.
 extension Call {
   func findStream(_ key: Word) throws(EngineError) -> UnsafeMutablePointer<Stream>? {
     try stream(find(key))
@@ -16,14 +16,14 @@ extension Call {
     return Stream.at(payload: entry.payload)
   }
 
-  /// Makes an empty stream under a key that is absent.
+  /// Creates an empty stream at a key that does not exist.
   func insertStream(_ key: Word) -> UnsafeMutablePointer<Stream> {
     let stream = Stream.make(heap: heap)
     insert(key, kind: .stream, payload: UInt64(UInt(bitPattern: stream)))
     return stream
   }
 
-  /// Counts a change that watchers are not told of: what groups know does not change the stream's
+  /// Counts a change without notifying watchers. Consumer group state is not part of the stream's
   /// entries.
   func changedQuietly() { keyspace.statistics.pointee.changeCount += 1 }
 
@@ -34,13 +34,13 @@ extension Call {
 
   // MARK: - Arguments
 
-  /// An ID; `-` and `+` are none here.
+  /// Parses a stream ID. `-` and `+` are not accepted.
   func streamID(at index: Int) throws(EngineError) -> StreamID {
     guard let id = StreamID(words[index]) else { throw .invalidStreamID }
     return id
   }
 
-  /// The lower end of an interval: an ID, one behind `(`, or `-`.
+  /// Parses the start of a range: an ID, an exclusive `(ID`, or `-`.
   func intervalStart(at index: Int) throws(EngineError) -> StreamID {
     let (id, isExcluded) = try bound(words[index], missingSequence: 0)
     guard isExcluded else { return id }
@@ -48,7 +48,7 @@ extension Call {
     return next
   }
 
-  /// The upper end of an interval: an ID, one behind `(`, or `+`.
+  /// Parses the end of a range: an ID, an exclusive `(ID`, or `+`.
   func intervalEnd(at index: Int) throws(EngineError) -> StreamID {
     let (id, isExcluded) = try bound(words[index], missingSequence: .max)
     guard isExcluded else { return id }
@@ -67,16 +67,16 @@ extension Call {
     return (id, isExcluded)
   }
 
-  // MARK: - Answers
+  // MARK: - Replies
 
-  /// A map in RESP3, else its keys and values in turn.
+  /// A map reply in RESP3, or a flat array of keys and values in RESP2.
   func mapReply(_ pairs: [Reply]) -> Reply {
     client.protocolVersion == 3 ? .map(pairs) : .array(pairs)
   }
 }
 
 extension StreamNode.Element {
-  /// The ID, and the fields and values in turn.
+  /// The entry as a reply: its ID and a flat array of fields and values.
   var reply: Reply {
     var pairs: [Reply] = []
     pairs.reserveCapacity(pairCount * 2)
@@ -89,8 +89,8 @@ extension StreamNode.Element {
 }
 
 extension Stream {
-  /// The entries of an interval as answers.
-  /// - Parameter count: how many at most; 0 for all.
+  /// The entries in an ID range, as replies.
+  /// - Parameter count: the maximum number of entries; 0 for all.
   func replies(
     from start: StreamID = .zero, to end: StreamID = .highest, count: Int = 0,
     reversed: Bool = false
@@ -103,6 +103,6 @@ extension Stream {
     return replies
   }
 
-  /// The entry with an ID, as an answer.
+  /// The entry with the given ID, as a reply.
   func reply(_ id: StreamID) -> Reply? { replies(from: id, to: id).first }
 }

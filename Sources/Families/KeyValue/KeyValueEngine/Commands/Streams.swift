@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The commands of streams.
+/// The command table entries for streams.
 extension CommandTable {
   static let streams: [Command] = streamEntries + streamGroups
 

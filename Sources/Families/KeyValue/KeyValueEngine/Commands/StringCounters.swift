@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Strings that are numbers.
+/// Counter commands on strings: INCR, DECR and their variants.
 enum StringCounters {
   static func add(_ call: Call, _ delta: Int64) throws(EngineError) -> Reply {
     let present = try call.findString(call[1], forWriting: true)
@@ -25,7 +25,7 @@ enum StringCounters {
     let delta = try LongDouble(call[2])
     let sum = try old.adding(delta)
     let text = Array(sum.text.utf8)
-    // Logged as the value it came to, as Redis does: another machine may round otherwise.
+    // As in Redis, log the result as a SET, because another machine may round differently.
     call.logInstead(
       [Array("SET".utf8), call[1].copied, text, Array("KEEPTTL".utf8)])
     withWord(text) { value in

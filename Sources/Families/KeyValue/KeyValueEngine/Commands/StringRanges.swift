@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Parts of strings.
+/// Commands on substrings: APPEND, STRLEN, GETRANGE and SETRANGE.
 enum StringRanges {
   static func append(_ call: Call) throws(EngineError) -> Reply {
     guard let entry = try call.findString(call[1], forWriting: true) else {
@@ -32,9 +32,9 @@ enum StringRanges {
     }
   }
 
-  /// A range of indexes as Redis's strings take it: negative ones count from the end.
+  /// Converts Redis's inclusive string indexes to a range. Negative indexes count from the end.
   static func range(from start: Int64, through end: Int64, count: Int) -> Range<Int>? {
-    // Both before the first byte: nothing, even though clamping would find one.
+    // A reversed pair of negative indexes is empty, even if clamping would select the first byte.
     if start < 0, end < 0, start > end { return nil }
     let count = Int64(count)
     let first = start < 0 ? max(0, count &+ start) : start

@@ -41,7 +41,7 @@ extension CommandTable {
   ]
 }
 
-/// Whole strings.
+/// Commands that read or write whole strings.
 enum StringCommands {
   static func get(_ call: Call) throws(EngineError) -> Reply {
     guard let entry = try call.findString(call[1]) else { return .null }
@@ -67,7 +67,7 @@ enum StringCommands {
     var values: [Reply] = []
     values.reserveCapacity(call.count - 1)
     for key in call.words(from: 1) {
-      // A key of another type is as good as missing here.
+      // MGET treats a key of another type as missing.
       guard let entry = call.find(key), entry.isString else {
         values.append(.null)
         continue

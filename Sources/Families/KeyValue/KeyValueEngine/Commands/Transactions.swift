@@ -15,7 +15,7 @@ extension CommandTable {
   ]
 }
 
-/// MULTI and its kin.
+/// Transaction commands: MULTI, EXEC, DISCARD and WATCH.
 enum TransactionCommands {
   static func begin(_ call: Call) throws(EngineError) -> Reply {
     guard call.client.queuedCommands == nil else {
@@ -36,7 +36,7 @@ enum TransactionCommands {
       throw .reply("ERR WATCH inside MULTI is not allowed")
     }
     for key in call.words(from: 1) {
-      // A key that is due already counts as absent, and its expiring later as no change.
+      // Expire the key now if it is due, so that its later removal does not count as a change.
       _ = call.keyspace.peek(key, in: call.database, now: call.now)
       call.keyspace.watches.watch(
         KeyPlace(databaseIndex: call.client.databaseIndex, key: key.copied), by: call.client)
@@ -46,11 +46,11 @@ enum TransactionCommands {
 }
 
 extension KeyValueEngine {
-  /// Runs what a session has queued, in one step and one log record.
+  /// Runs a session's queued commands atomically and logs them as one record.
   func executeTransaction(of session: KeyValueSession, at now: Int64) throws(EngineError) -> Reply {
     guard let commands = session.queuedCommands else { throw .reply("ERR EXEC without MULTI") }
     let isBroken = session.isQueueBroken
-    // A watched key may be due without anybody having looked at it.
+    // A watched key may have expired without being accessed, so check each one.
     for key in session.watchedKeys {
       withWord(key.key) { word in
         _ = keyspace.peek(word, in: keyspace.databases[key.databaseIndex], now: now)
@@ -82,7 +82,7 @@ extension KeyValueEngine {
     return .array(replies)
   }
 
-  /// A transaction that changes something needs a disk that takes it, as each such command does.
+  /// A transaction that may write needs a writable log, as each write command does.
   private func prepareLog(for commands: [[[UInt8]]]) throws(EngineError) {
     guard store.needsCare(keyspace.settings.pointee.logSync) else { return }
     guard areAny(commands, [.write, .step]) else { return }
@@ -91,7 +91,8 @@ extension KeyValueEngine {
     }
   }
 
-  /// Eviction has made what room it could before EXEC began.
+  /// Rejects a transaction that needs memory while over `maxmemory`. Eviction already ran before
+  /// EXEC.
   private func checkMemory(for commands: [[[UInt8]]]) throws(EngineError) {
     let limit = keyspace.settings.pointee.maxMemoryBytes
     guard limit > 0, keyspace.heap.usedBytes > limit, areAny(commands, .denyOutOfMemory) else {
@@ -122,7 +123,7 @@ extension KeyValueEngine {
       }
       return reply
     } catch {
-      // A script was ended, and all that EXEC had done was taken back.
+      // A script was aborted, which rolled back the whole EXEC.
       guard transactionRecord != nil else { throw error }
       keyspace.statistics.pointee.noteError(error.code)
       return .error(error.message)
@@ -131,7 +132,7 @@ extension KeyValueEngine {
 }
 
 extension KeyValueSession {
-  /// Leaves the transaction and forgets what was watched.
+  /// Discards the queued commands and unwatches all keys.
   func endTransaction() {
     queuedCommands = nil
     isQueueBroken = false

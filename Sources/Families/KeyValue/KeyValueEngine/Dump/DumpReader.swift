@@ -1,4 +1,4 @@
-/// Reads values in the form of Redis's DUMP; see ``DumpWriter``.
+/// Reads values in Redis's DUMP format; see ``DumpWriter``.
 struct DumpReader {
   let bytes: Word
   private(set) var offset = 0
@@ -32,12 +32,12 @@ struct DumpReader {
     return Word(rebasing: bytes[offset..<offset + count])
   }
 
-  /// A number as the processor has it.
+  /// Reads a little-endian integer.
   mutating func number<Number: FixedWidthInteger>(_ type: Number.Type) -> Number? {
     take(Number.bitWidth / 8).map { Number(littleEndian: $0.loadUnaligned(as: type)) }
   }
 
-  /// A count of things that follow, each of at least a byte.
+  /// Reads an element count, checking that at least one byte per element remains.
   mutating func count() -> Int? {
     guard case .length(let count)? = head(), count <= UInt64(bytes.count - offset) else {
       return nil
@@ -45,7 +45,7 @@ struct DumpReader {
     return Int(count)
   }
 
-  /// A whole number that stands where lengths do.
+  /// Reads an integer in RDB length encoding.
   mutating func length() -> UInt64? {
     guard case .length(let number)? = head() else { return nil }
     return number
@@ -53,7 +53,7 @@ struct DumpReader {
 
   private enum Head {
     case length(UInt64)
-    /// A string in another form: a number, or packed.
+    /// A specially encoded string: an integer or LZF-compressed data.
     case encoded(UInt8)
   }
 
@@ -74,7 +74,7 @@ struct DumpReader {
     }
   }
 
-  /// A string, in whatever form.
+  /// Reads a string in any encoding.
   mutating func string() -> [UInt8]? {
     guard let head = head() else { return nil }
     switch head {
@@ -94,15 +94,15 @@ struct DumpReader {
   private static func digits(_ number: some BinaryInteger) -> [UInt8] { Array(String(number).utf8) }
 }
 
-/// The compression of long strings in Redis's dumps.
+/// LZF, the compression of long strings in Redis's dumps.
 ///
-/// A byte below 32 says how many bytes follow as they are, less one. Any other begins a repetition:
-/// its upper three bits are the length less two (7: the next byte adds to it), the other five and
-/// the byte behind them how far back it lies, less one.
+/// A control byte below 32 is the length of a literal run, minus one. Any other starts a back
+/// reference: its top three bits are the length minus two (7 means that the next byte is added),
+/// and its low five bits and the following byte are the distance minus one.
 ///
 /// **Source:** Marc Lehmann, LibLZF.
 enum LZF {
-  /// - Returns: nil if it does not give so many bytes.
+  /// - Returns: nil unless the input decompresses to exactly `size` bytes.
   static func unpacked(_ packed: Word, size: Int) -> [UInt8]? {
     var output: [UInt8] = []
     output.reserveCapacity(min(size, packed.count * 8))

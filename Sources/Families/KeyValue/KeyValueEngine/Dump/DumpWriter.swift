@@ -1,18 +1,18 @@
-/// Writes values in the form of Redis's DUMP, which is that of its snapshot files.
+/// Writes values in Redis's DUMP format, which is the value encoding of RDB files.
 ///
 /// | length | bytes |
 /// | --- | --- |
 /// | up to 63 | `00` and 6 bits |
-/// | up to 16,383 | `01` and 14 bits, the highest first |
-/// | up to 32 bits | 0x80 and 4 bytes, the highest first |
+/// | up to 16,383 | `01` and 14 bits, big-endian |
+/// | up to 32 bits | 0x80 and 4 bytes, big-endian |
 /// | longer | 0x81 and 8 bytes |
 ///
-/// A payload ends with the version of the form (2 bytes) and a checksum (8 bytes) of all before it.
+/// A payload ends with the RDB version (2 bytes) and a checksum (8 bytes) of all preceding bytes.
 enum DumpWriter {
-  /// That of Redis 7.0. Redis refuses newer versions than its own, so payloads name the oldest one
-  /// that can read them.
+  /// The RDB version of Redis 7.0. Redis rejects versions newer than its own, so a payload carries
+  /// the oldest version that can read it.
   static let version: UInt16 = 10
-  /// Of the version and the checksum.
+  /// The size of the trailing version and checksum.
   static let endLength = 10
 
   static func append(length: Int, to output: inout [UInt8]) {
@@ -41,14 +41,14 @@ enum DumpWriter {
     withUnsafeBytes(of: number.littleEndian) { output.append(contentsOf: $0) }
   }
 
-  /// Adds the version and the checksum.
+  /// Appends the version and the checksum.
   static func close(_ output: inout [UInt8], version: UInt16 = version) {
     append(littleEndian: version, to: &output)
     append(littleEndian: output.withUnsafeBytes(CRC64.checksum), to: &output)
   }
 }
 
-/// The checksum of Redis's dumps: the polynomial of Jones, lowest bits first.
+/// The checksum of Redis's dumps: CRC-64 with the Jones polynomial, least significant bit first.
 ///
 /// **Source:** David T. Jones, "An Improved 64-bit Cyclic Redundancy Check for Protein Sequences".
 enum CRC64 {

@@ -2,9 +2,9 @@
 ///
 /// Both types begin with the earliest expiration time (8 bytes).
 ///
-/// | type | then | a field without a TTL has |
+/// | type | payload | time of a field without a TTL |
 /// | --- | --- | --- |
-/// | 24 | count; for each field: its expiration time less the earliest plus 1, name, value | 0 |
+/// | 24 | count; for each field: its expiration time minus the earliest plus 1, name, value | 0 |
 /// | 25 | a listpack; for each field: name, value, expiration time | 0 |
 ///
 /// **Source:** Redis 7.4, rdb.c.

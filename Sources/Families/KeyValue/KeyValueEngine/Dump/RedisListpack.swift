@@ -1,17 +1,17 @@
-/// Redis's own listpack, as its dumps hold it: small values one behind the other.
+/// Redis's listpack format as it appears in dumps: a contiguous sequence of small values.
 ///
 ///     total size (4) │ count (2) │ element … │ 0xFF
 ///
-/// An element ends with its size, to be read from behind.
+/// Each element ends with its own size, which allows backward traversal.
 ///
-/// | begins with | is |
+/// | prefix | element |
 /// | --- | --- |
 /// | `0` + 7 bits | a number from 0 to 127 |
-/// | `10` + 6 bits | a string of so many bytes |
+/// | `10` + 6 bits | a string of that length |
 /// | `110` + 13 bits | a number |
 /// | `1110` + 12 bits | a string |
 /// | 0xF0 + 4 bytes | a string |
-/// | 0xF1 to 0xF4 | a number of 2, 3, 4 or 8 bytes, the lowest first |
+/// | 0xF1 to 0xF4 | a little-endian number of 2, 3, 4 or 8 bytes |
 ///
 /// **Source:** https://github.com/antirez/listpack, "Listpack specification".
 struct RedisListpack {
@@ -57,7 +57,8 @@ struct RedisListpack {
     appendSize(from: start)
   }
 
-  /// Seven bits a byte, the highest first; all but the first have their highest bit set.
+  /// Appends an element's backward length: seven bits per byte, most significant first, with the
+  /// high bit set in all but the first byte.
   private mutating func appendSize(from start: Int) {
     let size = bytes.count - start
     for place in (0..<Self.backwardSize(size)).reversed() {
@@ -71,7 +72,7 @@ struct RedisListpack {
     size <= 127 ? 1 : size < 16_383 ? 2 : size < 2_097_151 ? 3 : size < 268_435_455 ? 4 : 5
   }
 
-  /// The whole of it.
+  /// The complete listpack, with its header and terminator.
   var closed: [UInt8] {
     var closed = bytes + [0xFF]
     withUnsafeBytes(of: UInt32(closed.count).littleEndian) {
@@ -85,7 +86,7 @@ struct RedisListpack {
 
   // MARK: - Reading
 
-  /// - Returns: nil if the bytes are no listpack.
+  /// - Returns: nil if the bytes are not a valid listpack.
   static func elements(of bytes: [UInt8]) -> [[UInt8]]? {
     bytes.withUnsafeBytes { bytes in
       var reader = DumpReader(bytes)
@@ -127,9 +128,10 @@ struct RedisListpack {
   private static func digits(_ number: Int64) -> [UInt8] { Array(String(number).utf8) }
 }
 
-/// What came before listpacks: up to Redis 6.2, dumps hold ziplists.
+/// The ziplist, the predecessor of the listpack, which dumps contain up to Redis 6.2.
 ///
-/// An element begins with the size of the one before it (1 byte, or 0xFE and 4), then its kind.
+/// An element starts with the size of the previous one (1 byte, or 0xFE and 4 bytes), followed by
+/// its encoding.
 ///
 /// **Source:** Redis documentation, "ziplist".
 enum Ziplist {
@@ -169,7 +171,7 @@ enum Ziplist {
 }
 
 extension DumpReader {
-  /// A number of three bytes.
+  /// Reads a signed 24-bit integer.
   mutating func shortInteger() -> Int64? {
     take(3).map { bytes in
       let bits = Int64(bytes[0]) | Int64(bytes[1]) << 8 | Int64(bytes[2]) << 16

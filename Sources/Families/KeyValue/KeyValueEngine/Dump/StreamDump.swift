@@ -1,4 +1,4 @@
-/// A stream as Redis's DUMP gives it.
+/// Reads and writes a stream in Redis's DUMP format.
 ///
 /// | | |
 /// | --- | --- |
@@ -6,10 +6,11 @@
 /// | length, last ID, first ID, highest deleted ID, entries added | lengths |
 /// | groups: count, then each | name, last ID, entries read |
 /// | … pending: count, then each | ID (16 bytes), delivery time (8), delivery count |
-/// | … consumers: count, then each | name, time seen (8), count of its entries, their IDs |
+/// | … consumers: count, then each | name, seen time (8), count of its entries, their IDs |
 ///
-/// A listpack holds the master entry (entries, deleted ones, fields, 0) and the entries: flags, ID
-/// less the master's, fields unless they are the master's, values, and how many elements that were.
+/// A listpack holds the master entry (entry count, deleted count, fields, 0) and then each entry:
+/// flags, the ID as a delta from the master ID, the fields unless they equal the master's, the
+/// values, and the entry's element count.
 ///
 /// Loupe writes type 19 and also reads the others:
 ///
@@ -50,13 +51,13 @@ enum StreamDump {
     withUnsafeBytes(of: id.sequence.bigEndian) { output.append(contentsOf: $0) }
   }
 
-  /// A node without its deleted entries.
+  /// Encodes a node as a listpack, omitting its deleted entries.
   private static func packed(_ node: StreamNode) -> [UInt8] {
     var pack = RedisListpack()
     let elements = node.offsets.map(node.element).filter { !$0.isDeleted }
     pack.append(Int64(elements.count))
     pack.append(0)
-    // Each entry names its fields: then the master has none that they could share.
+    // The master entry has no fields, so each entry lists its own.
     pack.append(0)
     pack.append(0)
     for element in elements {
@@ -119,7 +120,8 @@ enum StreamDump {
     guard let groups = groups(&reader, key: key, type: type, &pendingIDs),
       type < 26 || skipProducers(&reader), reader.isAtEnd
     else { return nil }
-    // Who has a message keeps it when it is deleted, but nobody can claim one that is not there.
+    // A deleted entry can still be pending, but XCLAIM needs it to exist, so add placeholder
+    // entries.
     let deleted = pendingIDs.subtracting(entries.map(\.id)).sorted()
     if !deleted.isEmpty {
       entries += deleted.map { Entry(id: $0, pairs: words("x", "y")) }
@@ -133,7 +135,7 @@ enum StreamDump {
     return commands
   }
 
-  /// Redis, too, makes an empty stream by adding an entry that does not stay.
+  /// The commands that create an empty stream. Like Redis, they add an entry and trim it at once.
   private static func empty(_ key: [UInt8], _ lastID: StreamID) -> [[[UInt8]]] {
     guard lastID == .zero else {
       return [words("XADD", key, "MAXLEN", "0", lastID.bytes, "x", "y")]
@@ -157,7 +159,7 @@ enum StreamDump {
     }
   }
 
-  /// The entries of a node that are not deleted.
+  /// Decodes the entries of a node, skipping deleted ones.
   private static func entries(_ elements: [[UInt8]], master: StreamID) -> [Entry]? {
     var place = 0
     func number() -> Int? {
@@ -198,7 +200,7 @@ enum StreamDump {
     return entries
   }
 
-  /// - Parameter pendingIDs: gets the messages that consumers have.
+  /// - Parameter pendingIDs: receives the IDs of all pending entries.
   private static func groups(
     _ reader: inout DumpReader, key: [UInt8], type: UInt8, _ pendingIDs: inout Set<StreamID>
   ) -> [[[UInt8]]]? {
@@ -236,7 +238,8 @@ enum StreamDump {
         commands.append(words("XGROUP", "CREATECONSUMER", key, name, consumer))
         guard claim(by: consumer, &reader) else { return nil }
       }
-      // A pending entry needs an owner here. Redis shows released ones under the empty name, too.
+      // In Loupe a pending entry needs an owner. Redis also lists released entries under the empty
+      // name.
       guard type < 27 || claim(by: [], &reader) else { return nil }
     }
     return commands
@@ -269,11 +272,11 @@ enum StreamDump {
     return entries
   }
 
-  /// Words of texts and of bytes.
+  /// Builds a command's words from strings and byte arrays.
   private static func words(_ parts: any CommandPart...) -> [[UInt8]] { parts.map(\.commandBytes) }
 }
 
-/// What a command can be put together from.
+/// A value that can be used as a word of a command.
 protocol CommandPart {
   var commandBytes: [UInt8] { get }
 }

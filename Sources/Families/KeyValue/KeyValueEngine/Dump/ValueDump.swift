@@ -1,13 +1,13 @@
-/// A value as Redis's DUMP gives it, so that a real server restores it.
+/// Reads and writes values in Redis's DUMP format, so that a real server can restore them.
 ///
-/// The first byte says what follows; of the forms that Redis knows for each type, the plainest is
-/// written: its server makes of it what its settings want.
+/// The first byte is the RDB type. Loupe writes the simplest encoding of each data type; the
+/// restoring server converts it according to its own settings.
 ///
-/// | byte | is | then |
+/// | byte | type | payload |
 /// | --- | --- | --- |
-/// | 0 | string | it |
+/// | 0 | string | the string |
 /// | 1, 2 | list, set | count, elements |
-/// | 4 | hash | count, fields and values in turn |
+/// | 4 | hash | count, alternating fields and values |
 /// | 5 | sorted set | count, members, each with its score (8 bytes) |
 /// | 19 | stream | see ``StreamDump`` |
 /// | 24 | hash with field TTLs | see ``HashExpiryDump`` |
@@ -65,7 +65,7 @@ enum ValueDump {
     entry.forEachElement { DumpWriter.append(string: $0, to: &output) }
   }
 
-  /// Small numbers have a form of their own.
+  /// Appends the integer encoding of a string. Returns false if the number needs more than 32 bits.
   private static func append(_ number: Int64, to output: inout [UInt8]) -> Bool {
     if let number = Int8(exactly: number) {
       output.append(0xC0)
@@ -84,7 +84,7 @@ enum ValueDump {
 
   // MARK: - Reading
 
-  /// The commands that make the value anew under a key; nil if the bytes are none that is known.
+  /// The commands that recreate the value at a key; nil if the payload is not in a known format.
   static func commands(_ body: Word, key: [UInt8]) -> [[[UInt8]]]? {
     var reader = DumpReader(body)
     guard let kind = reader.byte() else { return nil }
@@ -114,7 +114,7 @@ enum ValueDump {
     return batches(elements.command, key, elements.words)
   }
 
-  /// Long commands take room twice.
+  /// The batch size of the generated commands, because a long command doubles the memory needed.
   private static let batchCountMax = 1000
 
   static func batches(
@@ -125,13 +125,13 @@ enum ValueDump {
     }
   }
 
-  /// Scores stand before members in commands, behind them in dumps.
+  /// Swaps each pair: scores precede members in commands but follow them in dumps.
   private static func swapped(_ words: [[UInt8]]) -> [[UInt8]] {
     guard words.count % 2 == 0 else { return [] }
     return stride(from: 0, to: words.count, by: 2).flatMap { [words[$0 + 1], words[$0]] }
   }
 
-  /// The size of a member (4), their count (4), the members.
+  /// Decodes an intset: the member size (4 bytes), the count (4 bytes), then the members.
   private static func integers(_ bytes: [UInt8]) -> [[UInt8]]? {
     bytes.withUnsafeBytes { bytes in
       var reader = DumpReader(bytes)
@@ -152,7 +152,7 @@ enum ValueDump {
 }
 
 extension DumpReader {
-  /// Counted strings; nil if they are cut short.
+  /// Reads a count followed by strings; nil if the input is truncated.
   mutating func strings(perItem: Int) -> [[UInt8]]? {
     guard let count = count() else { return nil }
     var strings: [[UInt8]] = []
@@ -163,8 +163,8 @@ extension DumpReader {
     return strings
   }
 
-  /// Members with their scores, as ZADD takes them.
-  /// - Parameter isText: scores are texts, with a byte for their size.
+  /// Reads members and scores, and returns them in ZADD's argument order.
+  /// - Parameter isText: whether scores are stored as text with a one-byte length.
   mutating func scored(isText: Bool) -> [[UInt8]]? {
     guard let count = count() else { return nil }
     var words: [[UInt8]] = []
@@ -188,7 +188,7 @@ extension DumpReader {
     }
   }
 
-  /// The elements of a list's nodes: each a long element, or a pack of short ones.
+  /// Reads the elements of a quicklist. Each node is one large element or a pack of small ones.
   mutating func listNodes(areListpacks: Bool) -> [[UInt8]]? {
     guard let count = count() else { return nil }
     var elements: [[UInt8]] = []

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Error texts of lists, sets, hashes and SORT, in Redis 7.0's words.
+/// Errors of lists, sets, hashes and SORT, in Redis 7.0's wording.
 extension EngineError {
   static let notPositive = reply("ERR value is out of range, must be positive")
   static let valueOutOfRange = reply("ERR value is out of range")

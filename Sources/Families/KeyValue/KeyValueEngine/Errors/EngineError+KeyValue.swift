@@ -1,9 +1,9 @@
 import EngineAPI
 import Storage
 
-/// Every error text of the family, in Redis 7.0's words.
+/// General errors of the kv engine, in Redis 7.0's wording.
 extension EngineError {
-  /// An error reply: its first word is the code.
+  /// An error reply. Its first word is the error code.
   static func reply(
     _ text: String, _ category: Category = .usage, at span: SourceSpan? = nil, hint: String? = nil
   ) -> EngineError {
@@ -28,7 +28,7 @@ extension EngineError {
   static let timeoutNotFloat = reply("ERR timeout is not a float or out of range")
   static let timeoutNegative = reply("ERR timeout is negative")
 
-  /// The disk refuses what is to be logged, so nothing may be changed.
+  /// The error for writes while the log cannot be written.
   static func notLogged(_ error: StorageError) -> EngineError {
     reply(
       "MISCONF Errors writing to the AOF file: \(error)", .device,
@@ -41,7 +41,7 @@ extension EngineError {
         + "/ RESET are allowed in this context")
   }
 
-  /// A command of Redis that is left out on purpose.
+  /// The error for a Redis command that Loupe deliberately omits.
   static func notPartOfFamily(_ command: String, _ what: String) -> EngineError {
     reply(
       "ERR \(command.uppercased()): \(what) is not supported by Loupe", .unsupported)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Error texts of sorted sets, geo and streams.
+/// Errors of sorted sets, geo commands and streams.
 extension EngineError {
   static let rangeNotFloat = reply("ERR min or max is not a float")
   static let rangeNotLexical = reply("ERR min or max not valid string range item")

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Error texts of streams, in Redis 7.0's words.
+/// Stream errors, in Redis 7.0's wording.
 extension EngineError {
   static let invalidStreamID = reply("ERR Invalid stream ID specified as stream command argument")
   static let invalidIntervalStart = reply("ERR invalid start ID for the interval")
@@ -19,7 +19,7 @@ extension EngineError {
     reply("NOGROUP No such consumer group '\(group.text)' for key name '\(key.text)'", .reference)
   }
 
-  /// What a container command says of a subcommand whose arguments make no sense.
+  /// The error for an unknown subcommand or one with invalid arguments.
   static func subcommandSyntax(_ word: Word, of command: String) -> EngineError {
     reply(
       "ERR unknown subcommand or wrong number of arguments for '\(word.text.prefix(128))'. "

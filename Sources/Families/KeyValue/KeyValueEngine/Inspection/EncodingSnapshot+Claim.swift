@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension EncodingSnapshot {
-  /// What makes the value change its encoding.
+  /// A prediction of which change would convert the value to another encoding.
   var claim: Claim? {
     if let claim = bound.claim { return claim }
     switch type {
@@ -24,7 +24,7 @@ extension EncodingSnapshot {
     }
   }
 
-  /// One element more, which is one too many or too long for a listpack.
+  /// An extra element that exceeds the listpack's count limit or size limit.
   private var element: String {
     let isFull = (elementCount ?? 0) >= (elementCountMax ?? 0)
     return isFull ? "proof" : String(repeating: "x", count: (elementSizeBytesMax ?? 0) + 1)
@@ -49,7 +49,7 @@ extension EncodingSnapshot {
         by: ["APPEND \(key) x"], "raw")
   }
 
-  /// Small collections become large ones, and never small again.
+  /// A collection converts from the compact to the large encoding, but never back.
   private func collectionClaim(add: String, remove: String) -> Claim {
     let large = type == "zset" ? "skiplist" : "hashtable"
     let words: String

@@ -2,16 +2,16 @@ import EngineAPI
 
 /// `\view kv.encoding KEY`: how one value is stored in memory.
 struct EncodingSnapshot: Snapshot {
-  /// Bytes drawn at most.
+  /// The maximum number of bytes drawn.
   static let bytesShownMax = 64
-  /// The most listpack elements that are drawn.
+  /// The maximum number of listpack elements drawn.
   static let listpackElementsShownMax = 16
 
   var key: String
   var type: String
-  /// In Redis's word.
+  /// Redis's name for the encoding, as OBJECT ENCODING returns it.
   var encoding: String
-  /// What it is here.
+  /// A description of the data structure that Loupe uses.
   var structure: String
   var elementCount: Int?
   var sizeBytes: Int
@@ -19,9 +19,9 @@ struct EncodingSnapshot: Snapshot {
   /// The first elements of a small hash's or sorted set's listpack; empty for other encodings.
   var listpackFields: [Field]
   var databaseIndex: Int
-  /// So many elements are the most that the encoding holds; nil if it has no such bound.
+  /// The encoding's maximum element count; nil if it has no limit.
   var elementCountMax: Int?
-  /// So many bytes are the most that an element of it may have; nil if it has no such bound.
+  /// The encoding's maximum element size; nil if it has no limit.
   var elementSizeBytesMax: Int?
   var bound: MemoryBound
 

@@ -14,9 +14,9 @@ struct ExpirySnapshot: Snapshot {
     /// Set if this is a field of the hash `key`.
     var field: String?
 
-    /// When it goes.
+    /// A prediction of when the key or field expires.
     func claim(after start: [Experiment.Step], _ bound: MemoryBound) -> Claim {
-      // HPTTL would return an array.
+      // Use HEXISTS for a field, because HPTTL would return an array.
       let question = field.map { "HEXISTS \(key) \($0)" } ?? "PTTL \(key)"
       let missing = field == nil ? "-2" : "0"
       let name = (field.map { "field \(QuotedBytes.short($0)) of " } ?? "") + QuotedBytes.short(key)
@@ -150,7 +150,7 @@ extension ExpirySnapshot {
 }
 
 extension ExpiryQueue {
-  /// The entries that are due first, soonest first.
+  /// The entries that expire first, soonest first.
   func soonest(_ limit: Int) -> [Entry] { entries.heapTop(limit) { $0.expiry ?? .max } }
 }
 

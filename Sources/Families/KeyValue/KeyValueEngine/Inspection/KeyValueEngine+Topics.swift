@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What `\view` shows of the kv engine.
+/// The `\view` topics of the kv engine.
 extension KeyValueEngine {
   var topics: [Topic] {
     [
@@ -33,7 +33,7 @@ extension KeyValueEngine {
     }
   }
 
-  /// The first keys that are fit for a view.
+  /// The first keys that a view accepts, for completion.
   private func names(where isFit: (Entry) -> Bool) -> [String] {
     keyspace.databases[0].pointee.table.entries.lazy.filter(isFit)
       .prefix(Self.argumentsOfferedMax).map { String(decoding: $0.key, as: UTF8.self) }
@@ -76,7 +76,7 @@ extension KeyValueEngine {
     }
   }
 
-  /// `KEY [DB]`
+  /// Resolves the view arguments `KEY [DB]`.
   private func entry(
     _ arguments: [String], _ topic: String, now: Int64
   ) throws(EngineError) -> (entry: Entry, databaseIndex: Int) {

@@ -2,10 +2,10 @@ import EngineAPI
 
 /// `\view kv.keyspace [DB]`: the hash table of a database.
 struct KeyspaceSnapshot: Snapshot {
-  /// The table is drawn as so many stretches of neighbouring slots.
+  /// The table is drawn as this many segments of adjacent slots.
   static let stretchCount = 32
   static let keysShownMax = 6
-  /// Of a longer stretch, only this many slots are sampled.
+  /// The maximum number of slots sampled per segment.
   static let slotsSampledMax = 256
   /// The search for keys to list gives up after this many slots.
   static let slotsSearchedMax = 1 << 16
@@ -13,11 +13,11 @@ struct KeyspaceSnapshot: Snapshot {
   struct Table: Equatable, Sendable {
     var slotCount: Int
     var fullCount: Int
-    /// How full each stretch of slots is, `0 ... 1`, in hash order.
+    /// The load of each segment, `0 ... 1`, in hash order.
     var stretches: [Double]
-    /// The longest run of full slots: how far a search may have to look.
+    /// The longest run of full slots, which bounds the length of a probe sequence.
     var longestRun: Int
-    /// `stretches` and `longestRun` come from a sample of the slots.
+    /// Whether `segmentLoads` and `longestRun` come from a sample of the slots.
     var isSampled: Bool
   }
 
@@ -28,7 +28,7 @@ struct KeyspaceSnapshot: Snapshot {
     var sizeBytes: Int
     var homeSlot: Int
     var ttlMilliseconds: Int64?
-    /// The last command of a session named it.
+    /// Whether a session's last command named this key.
     var isRecent: Bool
   }
 
@@ -92,7 +92,7 @@ struct KeyspaceSnapshot: Snapshot {
       ], rows: rows, omittedCount: keyCount - sampleKeys.count, omittedWhat: "keys")
   }
 
-  /// A key for display. Only a huge one is truncated.
+  /// A key for display. Only very long keys are truncated.
   static func label(_ key: String) -> String {
     let shown = key.prefix(200)
     return shown.endIndex < key.endIndex ? shown + "…" : key
@@ -133,7 +133,7 @@ struct KeyspaceSnapshot: Snapshot {
 
   private func percent(_ part: Int, _ whole: Int) -> String { "\(part * 100 / max(whole, 1)) %" }
 
-  /// One stretch as one of eight heights.
+  /// The bar character for a segment's load, in eight heights.
   private static func block(_ fraction: Double) -> String {
     let blocks = ["·", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"]
     return blocks[min(8, Int((fraction * 8).rounded(.up)))]
@@ -210,6 +210,6 @@ extension KeyspaceSnapshot.Table {
 }
 
 extension EntryTable {
-  /// The slot of the main table where the search for an entry begins.
+  /// The slot of the main table at which probing for an entry starts.
   func homeSlot(of entry: Entry) -> Int { Int(truncatingIfNeeded: hash(entry.key) >> main.shift) }
 }

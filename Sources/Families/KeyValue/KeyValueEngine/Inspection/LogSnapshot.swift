@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// `\view kv.wal`: the end of the log, and what of it a power cut would lose.
+/// `\view kv.wal`: the tail of the log, and the part that a power failure would lose.
 struct LogSnapshot: Snapshot {
   static let recordsShownMax = 8
 
@@ -24,7 +24,7 @@ struct LogSnapshot: Snapshot {
   var olderRecordCount: Int
   var snapshotFile: String?
   var failure: String?
-  /// What the last opening cut off, and why; nil if the log was whole.
+  /// The tail that the last recovery truncated, and why; nil if the log was intact.
   var cut: String?
 
   func figure() -> Figure {
@@ -61,7 +61,7 @@ struct LogSnapshot: Snapshot {
 }
 
 extension LogSnapshot {
-  /// Nil before the log is open.
+  /// Returns nil if the log is not open yet.
   init?(_ engine: KeyValueEngine) throws(EngineError) {
     guard let log = engine.store.log else { return nil }
     segmentFile = log.fileName

@@ -1,26 +1,26 @@
 import EngineAPI
 
-/// Where memory stands against `maxmemory`. While it is over, nothing else that a view could say of
-/// the next command is true.
+/// Memory use relative to `maxmemory`. While it is over the limit, eviction or OOM overrides any
+/// other prediction that a view could make about the next command.
 struct MemoryBound: Equatable, Sendable {
   var usedBytes: Int
-  /// 0: none.
+  /// The `maxmemory` setting; 0 for no limit.
   var maxBytes: Int
   var policy: String
-  /// Keys that the policy lets go.
+  /// The number of keys that the policy may evict.
   var evictableCount: Int
-  /// The next command evicts keys, whatever it is.
+  /// Whether the next command, of any kind, will trigger eviction.
   var isEvictionDue: Bool
 
   var isOver: Bool { maxBytes > 0 && usedBytes > maxBytes }
 
-  /// At the bound any key may go.
+  /// Whether any key may be evicted at the limit.
   var evictsAll: Bool { maxBytes > 0 && policy.hasPrefix("allkeys") }
 
-  /// At the bound keys that expire may go.
+  /// Whether keys with a TTL may be evicted at the limit.
   var evictsExpiring: Bool { evictsAll || maxBytes > 0 && policy.hasPrefix("volatile") }
 
-  /// What happens when the next command comes; nil while there is room.
+  /// A prediction for the next command; nil while memory is within the limit.
   var claim: Claim? {
     guard isOver else { return nil }
     let excess = MemorySize.text(usedBytes - maxBytes)
@@ -37,7 +37,7 @@ struct MemoryBound: Equatable, Sendable {
       ])
   }
 
-  /// Why nothing is evicted.
+  /// The reason why no key can be evicted.
   private var reason: String {
     switch EvictionPolicy(rawValue: policy) {
     case .noEviction: "the policy is noeviction"
@@ -47,11 +47,11 @@ struct MemoryBound: Equatable, Sendable {
     }
   }
 
-  /// What an empty keyspace takes.
+  /// The memory used by an empty keyspace.
   private static let emptyBytes =
     Keyspace.databaseCount * Heap.chunkSize(of: EntryTable.slotCountMin * 8)
 
-  /// What would let a refused command through.
+  /// A hint on how to make a command rejected with OOM succeed.
   var wayOut: String {
     guard maxBytes >= Self.emptyBytes else {
       let size = MemorySize.text(Self.emptyBytes)
@@ -61,7 +61,7 @@ struct MemoryBound: Equatable, Sendable {
     return "it would succeed after freeing \(excess), or with maxmemory-policy allkeys-lru"
   }
 
-  /// What lets the steps of an experiment write without regard to the bound.
+  /// Experiment steps that remove the memory limit so that later steps can write.
   var lifting: [Experiment.Step] { maxBytes > 0 ? [.run("CONFIG SET maxmemory 0")] : [] }
 }
 
@@ -85,7 +85,7 @@ extension MemoryBound {
 }
 
 extension Experiment.Step {
-  /// What brings a new session into a database.
+  /// The experiment steps that switch a new session to a database.
   static func selecting(_ databaseIndex: Int) -> [Experiment.Step] {
     databaseIndex == 0 ? [] : [.run("SELECT \(databaseIndex)")]
   }

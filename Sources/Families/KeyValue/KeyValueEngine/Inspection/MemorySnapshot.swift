@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// `\view kv.memory`: what memory goes to, and what happens when it is used up.
+/// `\view kv.memory`: a breakdown of memory use, and the behavior at the memory limit.
 struct MemorySnapshot: Snapshot {
-  /// Keys looked at when the types are counted.
+  /// The maximum number of keys examined for the per-encoding counts.
   static let keysLookedAtMax = 100_000
   static let kindsShownMax = 11
   private static let slotSizeBytes = 8
@@ -14,10 +14,10 @@ struct MemorySnapshot: Snapshot {
   }
 
   var usedBytes: Int
-  /// 0: none.
+  /// The `maxmemory` setting; 0 for no limit.
   var maxBytes: Int
   var policy: String
-  /// Keys that the policy lets go.
+  /// The number of keys that the policy may evict.
   var evictableCount: Int
   var isEvictionDue: Bool
   var evictedCount: Int
@@ -74,7 +74,7 @@ struct MemorySnapshot: Snapshot {
       usedBytes < maxBytes
       ? "if memory use grows by another \(MemorySize.text(maxBytes - usedBytes))"
       : "memory use has reached maxmemory; if it grows further"
-    // At a bound that has been reached the same happens as at this one.
+    // Simulate reaching the limit by lowering `maxmemory`, which has the same effect.
     let full = [Experiment.Step.run("SET proof 1"), .run("CONFIG SET maxmemory 1")]
     if policy.hasPrefix("allkeys") {
       return Claim(

@@ -30,7 +30,8 @@ extension PublicationSnapshot {
     bound = MemoryBound(keyspace)
   }
 
-  /// The pattern with letters in place of `*` and `?`. Nobody may hear it, if there is more to it.
+  /// An example channel, made by replacing `*` and `?` with a letter. It may not match if the
+  /// pattern has other special characters.
   private static func channel(matching pattern: [UInt8]) -> [UInt8] {
     pattern.map { [UInt8(ascii: "*"), UInt8(ascii: "?")].contains($0) ? UInt8(ascii: "x") : $0 }
   }
@@ -56,7 +57,7 @@ extension PublicationSnapshot.Waiting {
       } else if isNext {
         let reader = StreamReading.reader(wait, of: place.key, entry, now: now)
         isNext = reader.isServed && !groups.contains(reader.group ?? [])
-        // Of one group only the first gets an entry; those without a group all do.
+        // Only the first waiter of each group gets an entry; every waiter without a group does.
         if isNext, let group = reader.group { groups.append(group) }
       }
       return PublicationSnapshot.Waiter(

@@ -1,18 +1,18 @@
 import EngineAPI
 
-/// `\view kv.pubsub`: who listens to what, and who waits on what.
+/// `\view kv.pubsub`: subscriptions, watched keys and blocked clients.
 struct PublicationSnapshot: Snapshot {
-  /// Lines of the drawing.
+  /// The maximum number of items drawn.
   static let itemsShownMax = 5
   static let sessionsShownMax = 8
 
   struct Listening: Equatable, Sendable {
-    /// `channel`, `pattern`, `shard channel`.
+    /// `channel`, `pattern` or `shard channel`.
     var kind: String
     var name: String
     var sessions: [String]
-    /// A channel that it hears, and which sessions a message to that reaches; one that listens
-    /// twice is named twice.
+    /// An example channel that matches the subscription. `receivers` lists the sessions that a
+    /// message to it reaches, once per matching subscription.
     var channel: String
     var receivers: [String]
   }
@@ -20,24 +20,24 @@ struct PublicationSnapshot: Snapshot {
   struct Waiting: Equatable, Sendable {
     var databaseIndex: Int
     var key: String
-    /// The type that the key has now; nil if it is not there.
+    /// The key's current type; nil if it does not exist.
     var type: String?
-    /// First come, first served.
+    /// The blocked clients, in FIFO order.
     var waiters: [Waiter]
   }
 
   struct Waiter: Equatable, Sendable {
     var session: String
     var command: String
-    /// The type that it waits for.
+    /// The data type that the command is waiting for.
     var type: String
-    /// The next element or entry ends its wait.
+    /// Whether the next element or entry will unblock this client.
     var isNext: Bool
   }
 
   struct Watching: Equatable, Sendable {
     var key: String
-    /// A change of the key makes their next EXEC do nothing.
+    /// The watching sessions. A change to the key aborts their next EXEC.
     var sessions: [String]
   }
 
@@ -79,14 +79,14 @@ struct PublicationSnapshot: Snapshot {
         body: .stack(trees.map { .tree($0) }), claim: claim))
   }
 
-  /// One line for all: a view has few.
+  /// Lists all sessions on one line, because a view has few lines.
   private static func children(_ names: [String]) -> [FigureTree] {
     let shown = names.prefix(sessionsShownMax).joined(separator: "  ")
     let more = names.count - sessionsShownMax
     return [FigureTree(more > 0 ? "\(shown)  … \(more) more" : shown)]
   }
 
-  /// Who waits comes before who listens.
+  /// The view's prediction. Blocked clients take priority over subscribers.
   var claim: Claim? {
     if bound.isEvictionDue || !waiting.isEmpty, let claim = bound.claim { return claim }
     if let claim = waiting.first?.claim(after: bound.lifting) { return claim }
@@ -98,7 +98,7 @@ struct PublicationSnapshot: Snapshot {
 }
 
 extension PublicationSnapshot.Listening {
-  /// Whom the next message reaches.
+  /// A prediction of which sessions the next message reaches.
   var claim: Claim {
     let command = kind.hasPrefix("shard") ? "SPUBLISH" : "PUBLISH"
     guard !receivers.isEmpty else {
@@ -115,7 +115,7 @@ extension PublicationSnapshot.Listening {
 }
 
 extension PublicationSnapshot.Waiting {
-  /// Whom the next element wakes.
+  /// A prediction of which clients the next element unblocks.
   func claim(after start: [Experiment.Step]) -> Claim? {
     guard let first = waiters.first else { return nil }
     let next = waiters.filter(\.isNext)
@@ -154,11 +154,11 @@ extension PublicationSnapshot.Waiting {
   }
 }
 
-/// Names of sessions in a sentence.
+/// Formats session names for use in a sentence.
 enum SessionNames {
   static let countMax = 3
 
-  /// `A, B and C`; each once.
+  /// Joins the distinct names: `A, B and C`.
   static func text(_ all: [String]) -> String {
     var names: [String] = []
     for name in all where !names.contains(name) { names.append(name) }

@@ -1,9 +1,9 @@
 import EngineAPI
 import Storage
 
-/// What opening found on the disk.
+/// The results of recovery at startup.
 struct RecoverySnapshot: Snapshot {
-  /// Records shown: the newest.
+  /// The maximum number of records shown; the newest are kept.
   static let recordsShownMax = 8
   /// A longer command is truncated.
   private static let commandSizeBytesMax = 200
@@ -20,7 +20,7 @@ struct RecoverySnapshot: Snapshot {
   }
 
   static func text(_ record: CommandLog.Record) -> String {
-    // In the record of a transaction each command stands behind the SELECT of its database.
+    // In a transaction's record, each command follows a SELECT of its database.
     let commands = stride(from: record.commands.count > 1 ? 1 : 0, to: record.commands.count, by: 2)
       .map { record.commands[$0] }
     let first = commands.first.map { words in
@@ -52,7 +52,7 @@ struct RecoverySnapshot: Snapshot {
         facts: log.facts, body: .table(table), claim: claim))
   }
 
-  /// Seen once: opening has cut off what it could not read.
+  /// This cannot be rechecked, because recovery has already truncated the unreadable tail.
   var claim: Claim? {
     let keys = counted(keyCount, "key was recovered", "keys were recovered")
     return Claim("\(keys); \(log.tailSummary)", .observation)

@@ -1,31 +1,31 @@
 import EngineAPI
 
-/// `\view kv.stream KEY [DB]`: how far groups have read a stream, and what their consumers still
-/// have to acknowledge.
+/// `\view kv.stream KEY [DB]`: each consumer group's position in a stream, and its consumers'
+/// unacknowledged entries.
 struct StreamSnapshot: Snapshot {
-  /// Lines of the drawing.
+  /// The maximum number of lines drawn.
   static let linesShownMax = 12
 
   struct Consumer: Equatable, Sendable {
     var name: String
     var pendingCount: Int
-    /// Since it last read or claimed something.
+    /// The time since the consumer last read or claimed an entry.
     var idleMilliseconds: Int64
   }
 
   struct Group: Equatable, Sendable {
     var name: String
     var lastID: String
-    /// Entries that it has not read yet; nil if that can't be told.
+    /// The number of entries that the group has not read yet; nil if it is unknown.
     var lag: Int64?
-    /// Entries that were handed out and not acknowledged.
+    /// The number of entries delivered but not yet acknowledged.
     var pendingCount: Int
     var consumers: [Consumer]
   }
 
   var databaseIndex: Int
   var key: String
-  /// What the view is asked for to show the same stream.
+  /// The view arguments that select this stream.
   var arguments: [String]
   var entryCount: Int
   var lastID: String
@@ -65,7 +65,7 @@ struct StreamSnapshot: Snapshot {
         body: groups.isEmpty ? .text("no groups") : .table(table), claim: claim))
   }
 
-  /// What is handed out comes before what is still to be read.
+  /// The view's prediction. Pending entries take priority over unread ones.
   var claim: Claim? {
     if bound.isEvictionDue { return bound.claim }
     let start = Experiment.Step.selecting(databaseIndex)
@@ -112,7 +112,7 @@ struct StreamSnapshot: Snapshot {
 }
 
 extension StreamSnapshot {
-  /// - Parameter entry: of a stream.
+  /// - Parameter entry: a key that holds a stream.
   init(_ entry: Entry, _ keyspace: Keyspace, databaseIndex: Int, now: Int64) {
     let stream = Stream.at(payload: entry.payload).pointee
     self.databaseIndex = databaseIndex

@@ -1,41 +1,42 @@
 import EngineAPI
 import Storage
 
-/// What is kept of the last command of a session, so that `\why` can retrace its path. Cheap to
-/// write: the path itself is looked up when it is asked for.
+/// A record of a session's last command, from which `\why` reconstructs its execution. It is cheap
+/// to write, because the details are looked up only on request.
 struct Trace {
-  /// Keys are kept up to here.
+  /// Longer keys are truncated to this many bytes.
   static let keySizeMax = 64
 
-  /// In the ``CommandTable``; negative before the first command.
+  /// The index in the ``CommandTable``; negative before the first command.
   var commandIndex = -1
   var databaseIndex = 0
-  /// Has ``key`` at its beginning.
+  /// Inline storage whose first `keySize` bytes are ``key``.
   private var keyRoom = SIMD64<UInt8>()
   private var keySize = 0
-  /// The key was longer than ``keySizeMax``.
+  /// Whether the key was longer than ``keySizeMax``.
   var isKeyCut = false
   var changeCount = 0
   var nanoseconds: UInt64 = 0
-  /// What the log has of it: one record, also for all that EXEC ran. Empty if it changed nothing.
+  /// The log range of the command's record, which for EXEC covers all its commands. Empty if
+  /// nothing changed.
   var logged: Range<UInt64> = 0..<0
-  /// Keys that it removed, and what the first of them held.
+  /// The number of keys that the command removed. `removedType` is the type of the first.
   var removedCount = 0
   var removedType = ""
-  /// What a script has called and said, as far as it is kept.
+  /// A script's commands and output lines, up to a limit.
   var scriptSteps: [ScriptStep] = []
   var scriptedCommandCount = 0
 
-  /// The first key that the command named; empty if it named none.
+  /// The command's first key; empty if it has none.
   var key: [UInt8] { withUnsafeBytes(of: keyRoom) { Array($0[..<keySize]) } }
 
   enum ScriptStep: Equatable {
-    /// In the ``CommandTable``.
+    /// The command's index in the ``CommandTable``.
     case command(Int)
     case line(String)
   }
 
-  /// Forgets the last command but for its memory.
+  /// Clears the trace for a new command, keeping its allocated memory.
   mutating func begin() {
     commandIndex = -1
     removedCount = 0
@@ -80,37 +81,37 @@ struct Trace {
   }
 }
 
-/// `\why` of the kv family: the path that the last command took.
+/// `\why` for the kv engine: how the last command was executed.
 struct TraceSnapshot: Snapshot {
   var session: String
   var command: String
   var key: String
   var lookup: [String]
-  /// A rehash was under way, and the key was not in the new table.
+  /// Whether a rehash was in progress and the key was not in the new table.
   var searchesBothTables: Bool
-  /// What the key holds now.
+  /// A description of the key's current value.
   var value: String?
-  /// What the command removed.
+  /// A description of the keys that the command removed.
   var removed: String?
-  /// What it still waits for; nil if it has its answer.
+  /// A description of the command's wait; nil if it is not blocked.
   var wait: String?
   var isWaiting: Bool
   var waitMilliseconds: Int64?
   var effect: String?
-  /// Whether its record would survive a power cut; nil if there is none.
+  /// Whether the command's log record would survive a power failure; nil if it has none.
   var isDurable: Bool?
-  /// The end of the log that would survive.
+  /// The end of the part of the log that would survive a power failure.
   var durableLSN: UInt64
-  /// When the key goes; nil if it stays, or is not there.
+  /// The key's expiry; nil if it has no TTL or does not exist.
   var expiry: ExpirySnapshot.Key?
   var databaseIndex: Int
-  /// The whole key is known, and not only its beginning.
+  /// Whether the trace holds the whole key rather than a prefix.
   var isKeyWhole: Bool
   var bound: MemoryBound
   var durationNanoseconds: UInt64
-  /// What a script has called and said.
+  /// A script's commands and output lines.
   var script: [String] = []
-  /// The node is one replica of a ring, so its own copy does not decide what a client reads.
+  /// Whether the node is one replica in a ring, so its own copy does not decide what clients read.
   var isRingNode = false
 
   func figure() -> Figure {
@@ -129,7 +130,7 @@ struct TraceSnapshot: Snapshot {
     return .tree(FigureTree(command, children: steps))
   }
 
-  /// A wait before a loss, a loss before what the key will do.
+  /// The view's prediction. In order of priority: blocking, durability, then the key's future.
   var claim: Claim? {
     if isWaiting { return waitClaim }
     guard let isDurable else { return fate }
@@ -138,7 +139,7 @@ struct TraceSnapshot: Snapshot {
       afterPowerCut: [.look("endLSN", of: "kv.wal", due: durableLSN)])
   }
 
-  /// What happens to the key if no command changes it.
+  /// A prediction for the key if no command changes it.
   private var fate: Claim? {
     guard isKeyWhole, !isRingNode, !bound.isEvictionDue else { return nil }
     let start = Experiment.Step.selecting(databaseIndex)
@@ -172,7 +173,7 @@ struct TraceSnapshot: Snapshot {
 }
 
 extension KeyValueEngine {
-  /// Puts the trace of a session into words, looking at the keyspace as it is now.
+  /// Builds the `\why` view from a session's trace and the current keyspace.
   func explain(_ trace: Trace, of session: KeyValueSession) -> TraceSnapshot? {
     guard trace.commandIndex >= 0 else { return nil }
     let now = environment.time.nowMilliseconds
@@ -289,16 +290,16 @@ extension KeyValueEngine {
   }
 }
 
-/// A key that went without being deleted by a command.
+/// A key that expired or was evicted, rather than being deleted by a command.
 struct Departure: Equatable, Sendable {
   var key: [UInt8]
-  /// `expired`, `evicted`.
+  /// `expired` or `evicted`.
   var reason: String
   var time: Int64
 }
 
 extension EntryTable {
-  /// How a search for a key goes: its hash, where it begins, how many slots it looks at.
+  /// Describes the lookup of a key: its hash, its home slot and the number of slots probed.
   func place(of key: Word) -> (hash: UInt64, home: Int, probes: Int, searchedOld: Bool) {
     let hash = hash(key)
     let home = Int(truncatingIfNeeded: hash >> main.shift)

@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// `\why` between MULTI and EXEC: what is queued, and whether EXEC will run it.
+/// `\why` between MULTI and EXEC: the queued commands, and whether EXEC will run them.
 struct TransactionSnapshot: Snapshot {
   static let commandsShownMax = 8
 
   var session: String
   var queued: [String]
   var watchedKeys: [String]
-  /// A command could not be queued.
+  /// Whether a command failed to queue, which makes EXEC fail.
   var isBroken: Bool
-  /// A watched key was changed.
+  /// Whether a watched key has changed.
   var isStale: Bool
   var bound: MemoryBound
 

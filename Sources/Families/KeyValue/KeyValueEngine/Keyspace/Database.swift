@@ -1,6 +1,6 @@
 import Containers
 
-/// One numbered database: its keys, and which of them expire.
+/// One numbered database: its key table and its expiry queues.
 struct Database {
   let heap: Heap
   var table: EntryTable
@@ -32,7 +32,7 @@ struct Database {
   @inline(__always)
   func find(_ key: Word) -> Entry? { table.find(key) }
 
-  /// Puts in a new key. It must be absent.
+  /// Inserts a key, which must not exist yet.
   @discardableResult
   mutating func insert(
     _ key: Word, kind: Entry.Kind, payload: UInt64,
@@ -50,15 +50,15 @@ struct Database {
     return entry
   }
 
-  /// Takes a key out and frees it with its value.
+  /// Removes a key and frees its entry and value.
   mutating func remove(_ entry: Entry) {
     guard let entry = detach(entry) else { return }
     entry.freeValue(heap)
     entry.free(heap)
   }
 
-  /// Takes a key out; entry and value are the caller's now. The entry keeps no place in the expiry
-  /// queue.
+  /// Removes a key from the table and the expiry queue without freeing it. The caller takes
+  /// ownership of the entry and its value.
   mutating func detach(_ entry: Entry) -> Entry? {
     let key = entry.key
     guard let entry = table.remove(key, hash: table.hash(key)) else { return nil }
@@ -73,10 +73,9 @@ struct Database {
     entry.freeValue(heap)
   }
 
-  /// Makes an entry anew with another value, or with or without an expiry, in the place of the
-  /// present one.
+  /// Replaces an entry with a newly allocated one that has a different value or expiry.
   ///
-  /// The old value is not freed: the caller has freed it or hands it on in `payload`.
+  /// The old value is not freed: the caller has either freed it or passes it on in `payload`.
   @discardableResult
   mutating func rebuild(
     _ entry: Entry, kind: Entry.Kind, payload: UInt64,
@@ -101,7 +100,7 @@ struct Database {
     return newEntry
   }
 
-  /// Sets when a key is gone, or that it stays (nil).
+  /// Sets a key's expiry time, or removes it if `expiry` is nil.
   @discardableResult
   mutating func setExpiry(_ entry: Entry, to expiry: Int64?) -> Entry {
     if entry.hasExpiry, let expiry {
@@ -123,7 +122,7 @@ struct Database {
     expiringHashes = ExpiringHashQueue(NextFieldFirst())
   }
 
-  /// Makes an empty database ready for so many keys.
+  /// Presizes an empty database for `count` keys.
   mutating func reserve(_ count: Int) {
     precondition(table.count == 0, "room is made before the first key")
     table.destroy()

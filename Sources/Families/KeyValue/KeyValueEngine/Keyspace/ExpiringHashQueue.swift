@@ -14,7 +14,7 @@ struct NextFieldFirst: HeapOrder {
 }
 
 extension Database {
-  /// Makes a hash's encoding one whose fields can expire.
+  /// Converts a hash to the encoding that supports field expiry.
   mutating func allowFieldExpiry(in hash: HashValue) {
     let entry = hash.entry
     guard entry.kind != .expiringHash else { return }
@@ -25,7 +25,8 @@ extension Database {
     expiringHashes.insert(entry)
   }
 
-  /// Must follow every change to a hash's fields. A hash without TTLs becomes a plain table again.
+  /// Must be called after every change to a hash's fields. A hash without TTLs becomes a plain
+  /// table again.
   mutating func fieldExpiryChanged(of entry: Entry) {
     guard entry.kind == .expiringHash else { return }
     let hash = ExpiringHash(payload: entry.payload)
@@ -36,7 +37,7 @@ extension Database {
     (entry.kind, entry.payload) = (.tableHash, hash.releaseTable(heap).payload)
   }
 
-  /// Takes a key out of the queue, if it is in it.
+  /// Removes a key from the queue, if present.
   mutating func unscheduleFields(of entry: Entry) {
     guard entry.kind == .expiringHash else { return }
     expiringHashes.remove(at: ExpiringHash(payload: entry.payload).queueIndex)

@@ -1,13 +1,13 @@
 import Containers
 
-/// The entries of a database that expire, soonest first: a binary heap that knows where each entry
-/// stands.
+/// The entries of a database that have an expiry, in a binary min-heap. Each entry stores its own
+/// heap index.
 ///
-/// Redis samples its keys at random to find expired ones; this finds exactly those that are due, in
+/// Redis finds expired keys by random sampling; this queue finds exactly the expired ones, in
 /// order.
 ///
 /// Invariants:
-/// 1. A parent is due no later than its children.
+/// 1. A parent expires no later than its children.
 /// 2. `entries[i].queueIndex == i`.
 struct ExpiryQueue {
   private struct SoonestFirst: HeapOrder {
@@ -20,10 +20,10 @@ struct ExpiryQueue {
   var entries: [Entry] { heap.elements }
   var count: Int { heap.count }
 
-  /// The entry that is due first.
+  /// The entry that expires first.
   var first: Entry? { heap.first }
 
-  /// Puts in an entry that has an expiry.
+  /// Inserts an entry, which must have an expiry.
   mutating func insert(_ entry: Entry) { heap.insert(entry) }
 
   mutating func remove(_ entry: Entry) { heap.remove(at: entry.queueIndex) }
@@ -38,7 +38,7 @@ struct ExpiryQueue {
 
   mutating func removeAll() { self = ExpiryQueue() }
 
-  /// Checks the invariants; for tests.
+  /// Checks the invariants. Used by tests.
   func checkInvariants() {
     for (index, entry) in entries.enumerated() {
       precondition(entry.queueIndex == index, "an entry knows its place in the queue")

@@ -1,9 +1,9 @@
-/// A key, and the database that it is in.
+/// A key together with the index of its database.
 struct KeyPlace: Hashable {
   var databaseIndex: Int
   var key: [UInt8]
 
-  /// The order in which views list them.
+  /// The order in which views list keys: by key, then by database.
   func isBefore(_ other: KeyPlace) -> Bool {
     key == other.key
       ? databaseIndex < other.databaseIndex : key.lexicographicallyPrecedes(other.key)

@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// Which sessions keep copies of which keys, and are told when one is changed: CLIENT TRACKING.
+/// The CLIENT TRACKING table: which sessions cache which keys and must get invalidation messages.
 ///
-/// By default a session hears of the keys that it has read, once for each; with BCAST of all that
-/// begin with its prefixes.
+/// By default a session gets one invalidation for each key that it has read. With BCAST it gets one
+/// for every change to a key that starts with one of its prefixes.
 ///
 /// **Source:** Redis documentation, "Client-side caching in Redis".
 struct KeyTracking {
   struct Options {
-    /// The session that is told in place of this one.
+    /// The ID of the session that receives the invalidations instead of this one.
     var redirectID: Int64?
     var isBroadcast = false
     var prefixes: [[UInt8]] = []
     var mode = Mode.all
-    /// What the session itself changes is no news to it.
+    /// NOLOOP: send no invalidations for the session's own writes.
     var omitsOwn = false
     /// Set by CLIENT CACHING for the next command.
     var isNextMarked = false
@@ -25,10 +25,10 @@ struct KeyTracking {
 
   static let channel = Array("__redis__:invalidate".utf8)
 
-  /// Readers of a key, whatever its database, in the order in which they read it.
+  /// The sessions that have read each key, in read order. The database is ignored.
   private var readers: [[UInt8]: [KeyValueSession]] = [:]
   private(set) var sessions: [KeyValueSession] = []
-  /// Whose command runs: it may not want to hear of its own changes.
+  /// The session whose command is running, used for NOLOOP.
   var changingSessionID: Int64 = 0
 
   var isOn: Bool { !sessions.isEmpty }
@@ -46,7 +46,7 @@ struct KeyTracking {
     }
   }
 
-  /// Notes what a command has read.
+  /// Records the keys that a command has read.
   mutating func noteRead(_ command: Command, _ words: Words, by session: KeyValueSession) {
     guard let options = session.tracking, !options.isBroadcast else { return }
     defer { session.tracking?.isNextMarked = false }
@@ -64,7 +64,7 @@ struct KeyTracking {
     }
   }
 
-  /// Tells who has to know that a key was changed.
+  /// Sends invalidation messages for a changed key.
   mutating func touched(_ key: Word) {
     guard isOn else { return }
     let bytes = key.copied

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// The access clock of entries: what LRU and LFU eviction and OBJECT IDLETIME and FREQ read.
+/// The access clock of entries, used by LRU and LFU eviction and by OBJECT IDLETIME and FREQ.
 ///
-/// 24 bits. Under LRU, seconds modulo 2^24 (194 days). Under LFU, 16 bits of minutes and 8 of a
-/// logarithmic counter that starts at 5, grows with falling probability and loses one a minute
-/// (`lfu-decay-time`).
+/// The clock has 24 bits. Under LRU it holds seconds modulo 2^24 (194 days). Under LFU it holds 16
+/// bits of minutes and an 8-bit logarithmic counter, which starts at 5, is incremented with
+/// decreasing probability and decays by one per minute (`lfu-decay-time`).
 ///
 /// **Source:** Redis, evict.c; antirez, "Random notes on improving the Redis LRU algorithm", 2016.
 extension Keyspace {
@@ -19,7 +19,7 @@ extension Keyspace {
     }
   }
 
-  /// Marks an entry as just made.
+  /// Initializes the access clock of a new entry.
   @inline(__always)
   func markNew(_ entry: Entry, now: Int64) {
     entry.accessClock =
@@ -32,7 +32,7 @@ extension Keyspace {
     Int64((Self.secondsClock(now) &- entry.accessClock) & 0xFF_FFFF)
   }
 
-  /// The access counter, `0 ... 255`, with what time has taken off.
+  /// The LFU counter, `0 ... 255`, after decay.
   func frequency(_ entry: Entry, now: Int64) -> Int {
     let passed = (Self.minutesClock(now) &- entry.accessClock >> 8) & 0xFFFF
     let decayTime = settings.pointee.lfuDecayTime

@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// Making room when memory is over `maxmemory`.
+/// Eviction, which frees memory when usage exceeds `maxmemory`.
 ///
-/// LRU and LFU look at a few keys drawn at random (`maxmemory-samples`) and remove the one that was
-/// least recently, or least often, used; `volatile-ttl` removes exactly the key that is due first.
+/// LRU and LFU sample a few random keys (`maxmemory-samples`) and evict the least recently or least
+/// frequently used one. `volatile-ttl` evicts exactly the key that expires first.
 ///
 /// **Source:** Redis, evict.c. **Differs:** no pool of candidates is carried from one eviction to
 /// the next.
 extension Keyspace {
-  /// The key to remove next; nil if the policy allows none.
+  /// The key to evict next; nil if the policy allows none.
   func victim(now: Int64) -> (databaseIndex: Int, entry: Entry)? {
     let policy = settings.pointee.evictionPolicy
     guard policy != .noEviction else { return nil }
@@ -45,7 +45,7 @@ extension Keyspace {
     return result
   }
 
-  /// Higher goes first.
+  /// An entry's eviction priority. The highest score is evicted first.
   private func evictionScore(_ entry: Entry, _ policy: EvictionPolicy, now: Int64) -> Int64 {
     switch policy {
     case .noEviction: .min

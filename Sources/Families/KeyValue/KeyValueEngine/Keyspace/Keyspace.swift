@@ -1,38 +1,37 @@
 import Containers
 import EngineAPI
 
-/// The sixteen databases of an engine and what all commands share: memory, settings, statistics,
-/// who watches, waits and listens.
+/// An engine's 16 databases and the state that all commands share: memory, settings, statistics,
+/// watches, blocked clients and subscriptions.
 ///
-/// It knows no disk and no log: the engine reads ``changeCount`` after each command and writes what
-/// changed.
+/// It does no I/O: the engine checks ``changeCount`` after each command and logs the changes.
 final class Keyspace {
   static let databaseCount = 16
 
   let heap = Heap()
-  /// By number. Behind a pointer, so that reaching into one costs no exclusivity check.
+  /// The databases by index. They are accessed through pointers to avoid exclusivity checks.
   let databases: UnsafeMutablePointer<UnsafeMutablePointer<Database>>
   let statistics: UnsafeMutablePointer<Statistics>
   let settings: UnsafeMutablePointer<Settings>
   let waits: WaitQueues
   let watches: WatchTable
   let publications: Publications
-  /// What a command wants logged in place of itself.
+  /// The commands to log instead of the running command.
   var replacedLogCommands: [[[UInt8]]]?
-  /// Set while the log is replayed: no notifications, no evictions, nothing is due by the real
-  /// clock.
+  /// Set during log replay, which has no notifications or evictions and does not expire keys by the
+  /// real clock.
   var isReplaying = false
   /// Set while a replica applies the primary's commands, which do cause notifications.
   var notifiesWhileReplaying = false
   /// A replica hides expired keys from its clients, but only the primary's DEL removes them.
   var isReplica = false
-  /// Receives the DEL or HDEL that stands for each expiration, and its database.
+  /// Called with the DEL or HDEL that represents each expiration, and its database index.
   var didExpire: (([[UInt8]], Int) -> Void)?
   /// The latest expiration time of the keys and fields that have been removed.
   var expiredUntil = Int64.min
-  /// What commands draw from.
+  /// The random generator for commands such as SPOP.
   var random: SeededRandom
-  /// What the counters of LFU draw from: how often they do depends on what was read.
+  /// A separate generator for LFU counters, because the number of draws depends on reads.
   var frequencyRandom: SeededRandom
   var evictionRandom: SeededRandom
   /// Seeds `math.random` of each script.
@@ -43,13 +42,13 @@ final class Keyspace {
   let hashSeed: UInt64
   var slowlog: Slowlog
   var latency: LatencyMonitor
-  /// Libraries of functions, by their names.
+  /// The loaded function libraries, ordered by name.
   var libraries: [FunctionLibrary] = []
-  /// Keys that went by themselves, the newest: for `\why`.
+  /// The most recently expired or evicted keys, for `\why`.
   var departures: EventLog<Departure>
   private static let departuresMax = 64
 
-  /// - Parameter previous: whose sessions and settings go on here, nil for none.
+  /// - Parameter previous: the keyspace whose sessions and settings carry over, if any.
   init(environment: Environment, hashSeed: UInt64, succeeding previous: Keyspace? = nil) {
     waits = previous?.waits ?? WaitQueues()
     watches = previous?.watches ?? WatchTable()
@@ -92,19 +91,19 @@ final class Keyspace {
     heap.destroy()
   }
 
-  /// Reads and writes values as bytes.
+  /// The codec that serializes values.
   var codec: ValueCodec { ValueCodec(heap: heap, hashSeed: hashSeed) }
 
-  /// Keys in all databases, due ones too.
+  /// The number of keys in all databases, including expired ones not yet removed.
   var keyCount: Int {
     (0..<Self.databaseCount).reduce(0) { $0 + databases[$1].pointee.table.count }
   }
 
-  /// Counts every change since the engine was opened.
+  /// The number of changes since the engine was opened.
   @inline(__always)
   var changeCount: Int { statistics.pointee.changeCount }
 
-  /// Starts all generators anew.
+  /// Reseeds all random generators.
   func reseed(_ environment: Environment) {
     random = environment.random(for: "kv.random")
     frequencyRandom = environment.random(for: "kv.frequency")
@@ -128,7 +127,8 @@ final class Keyspace {
     return entry
   }
 
-  /// The live entry of a key, leaving no trace: for OBJECT, TTL and views.
+  /// Looks up an unexpired key without updating statistics or its access clock. Used by OBJECT, TTL
+  /// and views.
   @inline(__always)
   func peek(_ key: Word, in database: UnsafeMutablePointer<Database>, now: Int64) -> Entry? {
     guard let entry = database.pointee.table.find(key) else { return nil }
@@ -140,8 +140,8 @@ final class Keyspace {
     return entry
   }
 
-  /// Removes a key whose time has come. Not a change that is logged: replaying at the same times
-  /// expires the same keys.
+  /// Removes an expired key. This is not logged, because replay at the recorded times expires the
+  /// same keys.
   func expire(_ entry: Entry, in database: UnsafeMutablePointer<Database>) {
     guard !isReplica || isReplaying else { return }
     let key = entry.key.copied
@@ -165,13 +165,13 @@ final class Keyspace {
     notify(key, databaseIndex: index(of: database), "keymiss", .missed)
   }
 
-  /// Where a database stands; they are swapped by SWAPDB.
+  /// The current index of a database, which SWAPDB can change.
   func index(of database: UnsafeMutablePointer<Database>) -> Int {
     (0..<Self.databaseCount).first { databases[$0] == database } ?? 0
   }
 
-  /// Lies as a keyspace that was just read from a disk: without keys that are due, each table as
-  /// large as its keys need.
+  /// Brings the keyspace to the state of a freshly loaded one: removes expired keys and sizes each
+  /// table to fit its keys.
   func settle(now: Int64) {
     expireDue(now: now, limit: .max)
     for index in 0..<Self.databaseCount { databases[index].pointee.table.settle() }
@@ -188,7 +188,7 @@ final class Keyspace {
     }
   }
 
-  /// Publishes a keyspace notification, if its class is on.
+  /// Publishes a keyspace notification if its event class is enabled.
   func notify(_ key: Word, databaseIndex: Int, _ event: StaticString, _ kind: EventClass) {
     let on = settings.pointee.notifications
     guard !isReplaying || notifiesWhileReplaying, on.contains(kind) else { return }
@@ -201,7 +201,7 @@ final class Keyspace {
     }
   }
 
-  /// Empties a database, telling watchers of its keys.
+  /// Empties a database and notifies the watchers of its keys.
   func flush(_ index: Int) {
     if !watches.isEmpty {
       for entry in databases[index].pointee.table.entries {
@@ -211,8 +211,8 @@ final class Keyspace {
     databases[index].pointee.removeAll()
   }
 
-  /// Each table hashes in its own way: keys that come in the order of another table, as from its
-  /// SCAN, must not all fall into the same corner of this one while it grows.
+  /// Each table has its own hash seed. Otherwise keys inserted in another table's order, such as
+  /// from its SCAN, would cluster in one region of this table while it grows.
   private static func seed(ofDatabase index: Int, _ hashSeed: UInt64) -> UInt64 {
     StableHash.hash(UInt64(index), seed: hashSeed)
   }
@@ -222,8 +222,8 @@ final class Keyspace {
     Swift.swap(&databases[first], &databases[second])
   }
 
-  /// Removes the keys and hash fields that are due, soonest first.
-  /// - Parameter limit: how many at most, so that one call stays short.
+  /// Removes the expired keys and hash fields, oldest expiry first.
+  /// - Parameter limit: the maximum number to remove, which keeps each call short.
   func expireDue(now: Int64, limit: Int) {
     guard !isReplica else { return }
     var left = limit
@@ -253,7 +253,7 @@ final class Keyspace {
     return false
   }
 
-  /// When the next key or hash field is due in any database.
+  /// The earliest expiry time of any key or hash field in any database.
   var nextExpiry: Int64? {
     guard !isReplica else { return nil }
     var soonest: Int64?

@@ -1,16 +1,16 @@
-/// When commands took longer than `latency-monitor-threshold`, event by event.
+/// Records, per event, the latencies that exceed `latency-monitor-threshold`.
 ///
 /// **Source:** Redis documentation, "Redis latency monitoring".
 struct LatencyMonitor {
   struct Sample: Equatable {
-    /// Seconds since 1970: of each there is one sample, the longest.
+    /// The Unix time in seconds. Only the highest latency of each second is kept.
     var time: Int64
     var milliseconds: Int64
   }
 
   static let sampleCountMax = 160
 
-  /// By event, in the order of their names.
+  /// The samples of each event, sorted by event name.
   private(set) var events: [(name: String, samples: [Sample], greatest: Int64)] = []
 
   mutating func add(_ event: String, nanoseconds: UInt64, now: Int64) {
@@ -29,7 +29,7 @@ struct LatencyMonitor {
     if events[place].samples.count > Self.sampleCountMax { events[place].samples.removeFirst() }
   }
 
-  /// - Returns: how many events it had.
+  /// - Returns: the number of events removed.
   mutating func remove(_ names: [String]) -> Int {
     let before = events.count
     events.removeAll { names.isEmpty || names.contains($0.name) }

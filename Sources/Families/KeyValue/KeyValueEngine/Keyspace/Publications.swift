@@ -1,17 +1,17 @@
 import EngineAPI
 import RegularExpressions
 
-/// Channels and patterns, and the sessions that listen to them: in the order in which they were
-/// opened, which a copy has too.
+/// Pub/Sub subscriptions to channels and patterns. Subscribers are ordered by session ID, so a copy
+/// of the engine delivers in the same order.
 final class Publications {
   private var channels: [[UInt8]: [KeyValueSession]] = [:]
   private var patterns: [(pattern: [UInt8], session: KeyValueSession)] = []
-  /// Channels of the sharded kind: names of their own, and no pattern matches them.
+  /// Shard channels, which have their own namespace and never match patterns.
   private var shardChannels: [[UInt8]: [KeyValueSession]] = [:]
-  /// Set on a shard, whose subscribers may be at another one.
+  /// Set on a shard to forward messages to subscribers on other shards.
   var relay: (([UInt8], [UInt8]) -> Void)?
 
-  /// - Returns: how many sessions got the message here; one that listens twice counts twice.
+  /// - Returns: the number of local deliveries. A session counts once per matching subscription.
   @discardableResult
   func publish(_ message: [UInt8], to channel: [UInt8]) -> Int {
     relay?(message, channel)
@@ -33,7 +33,7 @@ final class Publications {
     return count
   }
 
-  /// - Returns: how many sessions got the message.
+  /// - Returns: the number of sessions that received the message.
   func publish(_ message: [UInt8], toShard channel: [UInt8]) -> Int {
     let sessions = shardChannels[channel] ?? []
     for session in sessions { session.push([.text("smessage"), .bulk(channel), .bulk(message)]) }
@@ -52,7 +52,7 @@ final class Publications {
     if shardChannels[channel]?.isEmpty == true { shardChannels[channel] = nil }
   }
 
-  /// - Returns: whether the session was not subscribed yet.
+  /// - Returns: whether the subscription is new.
   func subscribe(_ session: KeyValueSession, to channel: [UInt8]) -> Bool {
     guard !session.channels.contains(channel) else { return false }
     session.channels.append(channel)
@@ -73,7 +73,7 @@ final class Publications {
     listeners.insert(session, at: place)
   }
 
-  /// The sessions that a message to a channel reaches, one that listens twice twice.
+  /// The sessions that a message to a channel reaches, once per matching subscription.
   func receivers(of channel: [UInt8]) -> [String] {
     let matching = patterns.filter { pattern, _ in
       withWord(channel) { channel in withWord(pattern) { Glob.matches($0, channel) } }
@@ -92,14 +92,14 @@ final class Publications {
     patterns.removeAll { $0.session === session && $0.pattern == pattern }
   }
 
-  /// Ends all subscriptions of a session.
+  /// Removes all subscriptions of a session.
   func unsubscribeAll(_ session: KeyValueSession) {
     for channel in session.channels { unsubscribe(session, from: channel) }
     for pattern in session.patterns { unsubscribe(session, fromPattern: pattern) }
     for channel in session.shardChannels { unsubscribe(session, fromShard: channel) }
   }
 
-  /// Channels with somebody listening, by their bytes.
+  /// The channels with at least one subscriber, in byte order.
   var activeChannels: [[UInt8]] {
     channels.keys.sorted { $0.lexicographicallyPrecedes($1) }
   }
@@ -112,10 +112,10 @@ final class Publications {
 
   func subscriberCount(ofShard channel: [UInt8]) -> Int { shardChannels[channel]?.count ?? 0 }
 
-  /// Different patterns that somebody listens to.
+  /// The number of distinct subscribed patterns.
   var patternCount: Int { Set(patterns.map(\.pattern)).count }
 
-  /// Patterns with their listeners' names, for the view.
+  /// Each pattern subscription with its session's name, for the view.
   var patternListeners: [(pattern: [UInt8], session: String)] {
     patterns.map { ($0.pattern, $0.session.name) }
   }

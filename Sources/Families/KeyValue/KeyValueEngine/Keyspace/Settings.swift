@@ -1,15 +1,15 @@
-/// What CONFIG sets, with Redis 7.0's defaults.
+/// The settings that CONFIG controls, with Redis 7.0's defaults.
 struct Settings: Equatable, Sendable {
   var notifications: EventClass = []
-  /// 0: no bound.
+  /// `maxmemory`; 0 for no limit.
   var maxMemoryBytes = 0
   var evictionPolicy = EvictionPolicy.noEviction
   var evictionSamples = 5
   var lfuLogFactor = 10
   var lfuDecayTime = 1
   var logSync = LogSync.everySecond
-  /// The log is rewritten when it has grown by so many per cent since the last time; 0: never by
-  /// itself.
+  /// The log is rewritten once it has grown by this percentage since the last rewrite. 0 disables
+  /// automatic rewrites.
   var logRewritePercentage = 100
   var logRewriteSizeMin = 64 << 20
   var hashListpackEntriesMax = 512
@@ -17,33 +17,34 @@ struct Settings: Equatable, Sendable {
   var setIntegersMax = 512
   var sortedSetListpackEntriesMax = 128
   var sortedSetListpackValueMax = 64
-  /// Positive: elements a node; -1 to -5: 4, 8, 16, 32, 64 KiB a node.
+  /// The quicklist node limit. A positive value is an element count; -1 to -5 mean 4, 8, 16, 32 or
+  /// 64 KiB.
   var listNodeSize = -2
   var streamNodeBytesMax = 4096
   var streamNodeEntriesMax = 100
   var sparseHyperLogLogBytesMax = 3000
   var slowlogMicroseconds = 10_000
   var slowlogLengthMax = 128
-  /// What takes longer is noted by LATENCY; 0: nothing is.
+  /// LATENCY records events that take longer than this; 0 disables monitoring.
   var latencyThresholdMilliseconds = 0
-  /// How long a script may run before other clients get BUSY; 0: they always wait.
+  /// How long a script may run before other clients get BUSY; with 0 they always wait.
   var busyThresholdMilliseconds = 5000
-  /// Values of ``IdleSettings`` that differ from Redis's, by name.
+  /// The values of ``InertSettings`` that differ from Redis's defaults, by name.
   var idle: [String: String] = [:]
 }
 
-/// When what is logged is made durable.
+/// The `appendfsync` policy: when the log is synced to disk.
 enum LogSync: String, CaseIterable, Sendable {
   case always
   case everySecond = "everysec"
   case never = "no"
 
-  // `==` would compare the raw values, which are strings, several times for each command.
+  // Avoids `==`, which would compare the string raw values several times per command.
   var isAlways: Bool { if case .always = self { true } else { false } }
   var isEverySecond: Bool { if case .everySecond = self { true } else { false } }
 }
 
-/// What is removed when memory is over `maxmemory`.
+/// The `maxmemory-policy`: which keys are evicted when memory exceeds `maxmemory`.
 enum EvictionPolicy: String, CaseIterable, Sendable {
   case noEviction = "noeviction"
   case allKeysLRU = "allkeys-lru"
@@ -61,6 +62,6 @@ enum EvictionPolicy: String, CaseIterable, Sendable {
     }
   }
 
-  /// Whether only keys that expire are evicted.
+  /// Whether only keys with a TTL are evicted.
   var isVolatileOnly: Bool { rawValue.hasPrefix("volatile") }
 }

@@ -2,7 +2,7 @@
 struct Slowlog {
   struct Item: Equatable {
     var id: Int64
-    /// Seconds since 1970.
+    /// The Unix time in seconds.
     var time: Int64
     var microseconds: Int64
     var words: [[UInt8]]
@@ -10,7 +10,7 @@ struct Slowlog {
     var clientName: [UInt8]
   }
 
-  /// As in Redis: so many words, and so many bytes of each.
+  /// As in Redis, an entry keeps at most this many words, each truncated to `wordSizeMax` bytes.
   static let wordCountMax = 32
   static let wordSizeMax = 128
 
@@ -38,7 +38,7 @@ struct Slowlog {
     trim()
   }
 
-  /// Hides the arguments that Redis hides.
+  /// Redacts the same sensitive arguments as Redis.
   private static func redactSecrets(in words: inout [[UInt8]]) {
     let names = words.map { String(decoding: $0, as: UTF8.self).lowercased() }
     func redact(_ count: Int, after index: Int) {

@@ -1,12 +1,12 @@
-/// What INFO counts.
+/// The counters that INFO reports.
 struct Statistics {
-  /// When the engine was opened, in milliseconds since 1970.
+  /// When the engine was opened, as a Unix time in milliseconds.
   var openedMilliseconds: Int64 = 0
-  /// Changes to keys since the engine was opened.
+  /// The number of changes to keys since the engine was opened.
   var changeCount = 0
   /// ``changeCount`` at the last snapshot.
   var changeCountAtSnapshot = 0
-  /// Seconds since 1970; 0 if there has been none.
+  /// The Unix time of the last snapshot; 0 if there has been none.
   var lastSnapshotSeconds: Int64 = 0
   var keyspaceHits = 0
   var keyspaceMisses = 0
@@ -17,10 +17,10 @@ struct Statistics {
   var errorReplies = 0
   var sessionsOpened = 0
   var peakMemoryBytes = 0
-  /// By index in the ``CommandTable``.
+  /// Per-command statistics, indexed like the ``CommandTable``.
   var commands: UnsafeMutablePointer<CommandStatistics>
   private let commandCount: Int
-  /// Errors by code, for INFO errorstats.
+  /// Error counts by code, for INFO errorstats.
   var errorCounts: [String: Int] = [:]
 
   init(commandCount: Int) {
@@ -34,7 +34,7 @@ struct Statistics {
     errorCounts[code, default: 0] += 1
   }
 
-  /// Gives the table up; call it once, last.
+  /// Frees the per-command table. Call it exactly once, after the last use.
   func destroy() { commands.deallocate() }
 
   mutating func reset() {
@@ -52,7 +52,7 @@ struct Statistics {
   }
 }
 
-/// What INFO commandstats counts for one command.
+/// The counters of one command for INFO commandstats.
 struct CommandStatistics {
   var calls = 0
   var nanoseconds: UInt64 = 0

@@ -1,22 +1,22 @@
 import EngineAPI
 
-/// A blocked command: what was asked, where it waits and until when.
+/// A blocked command with its keys and its deadline.
 struct Wait {
   let session: KeyValueSession
-  /// The command, to be tried again when one of its keys gets something.
+  /// The command, which is retried when one of its keys becomes ready.
   let words: [[UInt8]]
   let databaseIndex: Int
   let keys: [[UInt8]]
-  /// Milliseconds since 1970; nil waits for ever.
+  /// The Unix time in milliseconds at which the wait times out; nil to wait forever.
   let deadline: Int64?
-  /// What is answered when the time is up.
+  /// The reply that is sent on timeout.
   let timeoutReply: Reply
-  /// Nothing of it has run yet: it waits for the end of a pause.
+  /// Whether the command has not started yet because CLIENT PAUSE postponed it.
   var isPostponed = false
 }
 
-/// Who waits on which keys, first come first served; and which keys got something since waiters
-/// were last looked at, in the order in which they did.
+/// A FIFO queue of blocked commands per key, and the keys that have become ready since the last
+/// check, in order.
 final class WaitQueues {
   private var queues: [KeyPlace: [Wait]] = [:]
   private var deadlines: [Wait] = []
@@ -25,7 +25,7 @@ final class WaitQueues {
 
   var hasReadyKeys: Bool { !ready.isEmpty }
 
-  /// The soonest deadline.
+  /// The earliest deadline.
   var nextDeadline: Int64? { deadlines.isEmpty ? nil : deadlines[0].deadline }
 
   func add(_ wait: Wait) {
@@ -61,7 +61,7 @@ final class WaitQueues {
     if queues[place] != nil, !ready.contains(place) { ready.append(place) }
   }
 
-  /// The databases were exchanged or something else changed wholesale: look at all waits in them.
+  /// Marks every key with waiters in these databases as ready, after a bulk change such as SWAPDB.
   func allBecameReady(inDatabases indexes: [Int]) {
     for key in queues.keys.filter({ indexes.contains($0.databaseIndex) })
       .sorted(by: { $0.key.lexicographicallyPrecedes($1.key) })
@@ -75,18 +75,18 @@ final class WaitQueues {
     return ready
   }
 
-  /// Who waits on a key, first come first.
+  /// The commands blocked on a key, in FIFO order.
   func waits(on key: KeyPlace) -> [Wait] { queues[key] ?? [] }
 
-  /// Commands that a pause holds up, first come first.
+  /// The commands postponed by CLIENT PAUSE, in FIFO order.
   var postponed: [Wait] { deadlines.filter(\.isPostponed) }
 
-  /// Waits whose time is up.
+  /// The waits whose deadlines have passed.
   func due(now: Int64) -> [Wait] {
     Array(deadlines.prefix { ($0.deadline ?? .max) <= now })
   }
 
-  /// All waits, for views; by key.
+  /// All waits, sorted by key, for views.
   var all: [(key: KeyPlace, waits: [Wait])] {
     queues.map { (key: $0.key, waits: $0.value) }
       .sorted { $0.key.isBefore($1.key) }

@@ -1,12 +1,11 @@
-/// Which sessions watch which keys. A session whose watched key is touched can't execute its
-/// transaction.
+/// The keys that each session watches. Changing a watched key aborts the session's transaction.
 final class WatchTable {
   private var watchers: [KeyPlace: [KeyValueSession]] = [:]
 
-  /// Who keeps copies of keys.
+  /// The client-side caching state for CLIENT TRACKING.
   var tracking = KeyTracking()
 
-  /// Nobody has to know of changes.
+  /// Whether no session needs to be notified of changes.
   var isEmpty: Bool { watchers.isEmpty && !tracking.isOn }
 
   func watch(_ key: KeyPlace, by session: KeyValueSession) {
@@ -15,7 +14,7 @@ final class WatchTable {
     session.watchedKeys.append(key)
   }
 
-  /// Forgets all keys that a session watches.
+  /// Unwatches all of a session's keys.
   func unwatch(_ session: KeyValueSession) {
     for key in session.watchedKeys {
       watchers[key]?.removeAll { $0 === session }
@@ -25,7 +24,7 @@ final class WatchTable {
     session.isWatchBroken = false
   }
 
-  /// Watched keys with the sessions that watch them, for views; by key.
+  /// The watched keys with their sessions, sorted by key, for views.
   var all: [(key: KeyPlace, sessions: [String])] {
     watchers.map { (key: $0.key, sessions: $0.value.map(\.name)) }
       .sorted { $0.key.isBefore($1.key) }
@@ -39,7 +38,7 @@ final class WatchTable {
     }
   }
 
-  /// The contents of two databases were exchanged: everybody who watches a key in either is told.
+  /// Invalidates every watch on a key in these databases, after SWAPDB.
   func touchedAll(inDatabases indexes: [Int]) {
     for (key, sessions) in watchers where indexes.contains(key.databaseIndex) {
       for session in sessions { session.isWatchBroken = true }

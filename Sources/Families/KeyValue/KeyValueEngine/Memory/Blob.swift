@@ -1,16 +1,16 @@
-/// A growable byte string behind one pointer, so that it fits an entry's payload.
+/// A growable byte string referenced by a single pointer, so that it fits in an entry's payload.
 ///
 /// | offset | size | field |
 /// | --- | --- | --- |
 /// | 0 | 4 | count of bytes in use |
 /// | 4 | 4 | capacity |
-/// | 8 | 4 | for the user of the blob: ``Listpack`` keeps its element count here |
-/// | 12 | 4 | gap: how much of the capacity is free in front of the bytes |
+/// | 8 | 4 | reserved for the owner: ``Listpack`` stores its element count here |
+/// | 12 | 4 | gap: the free capacity before the bytes |
 /// | 16 | … | the gap, then the bytes |
 struct Blob: Equatable {
   private(set) var base: UnsafeMutableRawPointer
   static let headerSize = 16
-  /// Redis's own bound for strings: 512 MiB.
+  /// Redis's maximum string size: 512 MiB.
   static let sizeMax = 512 << 20
 
   init(capacity: Int, heap: Heap) {
@@ -26,7 +26,7 @@ struct Blob: Equatable {
   }
 
   init(payload: UInt64) {
-    // Payloads of blob kinds are made by `payload` below.
+    // The payload came from the `payload` property, so it is never null.
     base = UnsafeMutableRawPointer(bitPattern: UInt(payload)).unsafelyUnwrapped
   }
 
@@ -40,7 +40,7 @@ struct Blob: Equatable {
 
   var capacity: Int { Int(base.load(fromByteOffset: 4, as: UInt32.self)) }
 
-  /// A number for the user of the blob.
+  /// A header field that is reserved for the blob's owner.
   var userCount: Int {
     get { Int(base.load(fromByteOffset: 8, as: UInt32.self)) }
     nonmutating set { base.storeBytes(of: UInt32(newValue), toByteOffset: 8, as: UInt32.self) }
@@ -55,19 +55,20 @@ struct Blob: Equatable {
     nonmutating set { base.storeBytes(of: UInt32(newValue), toByteOffset: 12, as: UInt32.self) }
   }
 
-  /// Sets how many bytes are in use, at most as many as were reserved.
+  /// Sets the number of bytes in use, which must not exceed the reserved size.
   func setCount(_ count: Int) { base.storeBytes(of: UInt32(count), as: UInt32.self) }
 
-  /// Makes room for so many bytes in all, moving the blob if it must.
+  /// Ensures capacity for `size` bytes in total, reallocating if necessary.
   mutating func reserve(_ size: Int, heap: Heap) {
     guard gap + size > capacity else { return }
     guard size > capacity else { return move(toGap: 0) }
-    // Doubling up to 1 MiB, then a MiB more, as sds does.
+    // Like Redis's SDS, double the size below 1 MiB and add 1 MiB above that.
     let grown = size < 1 << 20 ? size * 2 : size + 1 << 20
     reallocate(capacity: grown, heap: heap)
   }
 
-  /// Adds uninitialized bytes in front. It leaves a gap, so that the next call moves nothing.
+  /// Prepends uninitialized bytes. It leaves a gap so that the next call need not move the
+  /// contents.
   mutating func extendFront(by size: Int, heap: Heap) {
     if gap < size {
       if count + size > capacity { reserve(count + size, heap: heap) }
@@ -88,7 +89,7 @@ struct Blob: Equatable {
     gap = newGap
   }
 
-  /// Gives back what is not in use.
+  /// Releases unused capacity.
   mutating func shrinkToFit(heap: Heap) {
     if capacity > count { reallocate(capacity: count, heap: heap) }
   }
@@ -101,7 +102,7 @@ struct Blob: Equatable {
     setCount(oldCount + bytes.count)
   }
 
-  /// Puts zeros behind the end up to a size.
+  /// Pads the blob with zeros up to `size` bytes.
   mutating func extendWithZeros(to size: Int, heap: Heap) {
     let oldCount = count
     guard size > oldCount else { return }

@@ -1,10 +1,9 @@
-/// A byte string that somebody else owns: an argument, a key, a member. Valid while its owner is
-/// not changed.
+/// A borrowed byte string: an argument, a key or a member. It is valid until its owner changes.
 typealias Word = UnsafeRawBufferPointer
 
 /// One element of an ``EntryTable``: a key of a database, a field of a hash, a member of a set.
 ///
-/// One allocation holds everything, the value too if it is a short string:
+/// A single allocation holds the whole entry, including the value if it is a short string:
 ///
 /// | offset | size | field |
 /// | --- | --- | --- |
@@ -12,21 +11,21 @@ typealias Word = UnsafeRawBufferPointer
 /// | 8 | 4 | key size in bytes |
 /// | 12 | 1 | ``Kind`` and, in bit 7, whether the entry expires |
 /// | 13 | 3 | access clock: seconds (LRU), or minutes and a logarithmic counter (LFU) |
-/// | 16 | 16 | only if it expires: when (ms since 1970), place in the ``ExpiryQueue`` |
+/// | 16 | 16 | only with an expiry: its Unix time in ms, and the ``ExpiryQueue`` index |
 /// | 16 or 32 | key size | key |
 /// | … | payload | inline value, if the kind is `.inlineString` |
 struct Entry: Equatable {
-  /// What the payload is.
+  /// The type of the payload.
   enum Kind: UInt8 {
-    /// Nothing: the member of a set.
+    /// No payload: a set member.
     case none
-    /// The bits of a score: the member of a sorted set.
+    /// The payload is the bit pattern of a score: a sorted set member.
     case score
-    /// A string behind the key; the payload is its size.
+    /// A string stored right after the key; the payload is its size.
     case inlineString
     /// A string in a ``Blob``.
     case blobString
-    /// A string that reads as a 64-bit integer.
+    /// A string encoded as a 64-bit integer.
     case integerString
     case quickList, integerSet, tableSet, packedHash, tableHash, packedSortedSet, treeSortedSet,
       stream
@@ -36,14 +35,14 @@ struct Entry: Equatable {
 
   let base: UnsafeMutableRawPointer
 
-  /// Keys and values up to here share one allocation, as Redis's embstr does.
+  /// Strings up to this size share one allocation with their key, like Redis's `embstr`.
   static let inlineValueSizeMax = 44
   private static let headerSize = 16
   private static let expirySize = 16
 
   static func == (left: Entry, right: Entry) -> Bool { left.base == right.base }
 
-  /// Makes an entry with a copy of a key.
+  /// Allocates an entry with a copy of the key.
   static func make(
     key: Word, kind: Kind, payload: UInt64, inlineValue: Word = Word(start: nil, count: 0),
     expires: Bool = false, heap: Heap
@@ -64,7 +63,7 @@ struct Entry: Equatable {
     return entry
   }
 
-  /// Frees the entry itself, not what its payload points to.
+  /// Frees the entry itself, but not the value that its payload points to.
   func free(_ heap: Heap) { heap.free(base, size: sizeBytes) }
 
   var sizeBytes: Int { keyOffset + keySize + (kind == .inlineString ? Int(payload) : 0) }
@@ -76,7 +75,7 @@ struct Entry: Equatable {
 
   var kind: Kind {
     get {
-      // Only `make` and this setter write the byte.
+      // Only `make` and this setter write the byte, so it is always a valid kind.
       Kind(rawValue: base.load(fromByteOffset: 12, as: UInt8.self) & 0x7F).unsafelyUnwrapped
     }
     nonmutating set {
@@ -96,24 +95,24 @@ struct Entry: Equatable {
   /// The value of an entry of kind `.inlineString`.
   var inlineValue: Word { Word(start: base + keyOffset + keySize, count: Int(payload)) }
 
-  /// Room for the inline value, to be written by the caller: `.inlineString` only.
+  /// The address at which the caller writes the inline value. Valid only for `.inlineString`.
   var inlineValueAddress: UnsafeMutableRawPointer { base + keyOffset + keySize }
 
-  /// Milliseconds since 1970 when the entry is gone; nil if it stays.
+  /// The expiry as a Unix time in milliseconds; nil if the entry has none.
   var expiry: Int64? { hasExpiry ? base.load(fromByteOffset: 16, as: Int64.self) : nil }
 
-  /// - Precondition: the entry was made to expire.
+  /// - Precondition: the entry was allocated with room for an expiry.
   func setExpiry(_ milliseconds: Int64) {
     base.storeBytes(of: milliseconds, toByteOffset: 16, as: Int64.self)
   }
 
-  /// Where the entry stands in the ``ExpiryQueue``. Only if it expires.
+  /// The entry's index in the ``ExpiryQueue``. Valid only if it has an expiry.
   var queueIndex: Int {
     get { base.load(fromByteOffset: 24, as: Int.self) }
     nonmutating set { base.storeBytes(of: newValue, toByteOffset: 24, as: Int.self) }
   }
 
-  /// 24 bits for the eviction policy.
+  /// The 24-bit LRU or LFU state used for eviction.
   var accessClock: UInt32 {
     get { base.load(fromByteOffset: 12, as: UInt32.self) >> 8 }
     nonmutating set {

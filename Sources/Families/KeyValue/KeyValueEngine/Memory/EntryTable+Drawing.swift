@@ -1,18 +1,19 @@
 import EngineAPI
 
-/// Drawing entries at random.
+/// Random sampling of entries.
 ///
-/// What is drawn depends on the keys, on the table's seed and on the numbers drawn, never on how
-/// the slots lie: a table that was read from the disk draws as the one that was written, so a
-/// replay goes the same way.
+/// The result depends only on the keys, the table's seed and the random numbers, never on the slot
+/// layout. A table loaded from disk therefore samples like the original, and replay is
+/// deterministic.
 extension EntryTable {
-  /// Tables that are not larger are one stretch of hash space.
+  /// The number of positions per bucket of hash space. A table this small is a single bucket.
   private static let stretchCountMax = 6
 
-  /// An entry drawn at random, each as likely as any other; nil if there is none.
+  /// A uniformly random entry; nil if the table is empty.
   ///
-  /// A stretch of hash space is drawn, and then a place in it; where nobody stands, both are drawn
-  /// anew. Stretches hold one or two entries on average, and rarely more than there are places.
+  /// Uses rejection sampling: it picks a bucket of hash space and a position in it, and retries if
+  /// that position is empty. Buckets hold one or two entries on average, and rarely more than they
+  /// have positions.
   /// - Complexity: O(1) on average.
   func randomEntry(_ random: inout SeededRandom) -> Entry? {
     guard count > 0 else { return nil }
@@ -30,8 +31,8 @@ extension EntryTable {
     }
   }
 
-  /// Different entries drawn at random, in the order in which they were drawn.
-  /// - Parameter wanted: how many, at most half of all; more take long to find.
+  /// Distinct random entries, in the order in which they were sampled.
+  /// - Parameter wanted: the sample size. Keep it to half of the entries; larger samples are slow.
   func randomEntries(_ wanted: Int, _ random: inout SeededRandom) -> [Entry] {
     var drawn: Set<UnsafeMutableRawPointer> = []
     var entries: [Entry] = []
@@ -41,7 +42,7 @@ extension EntryTable {
     return entries
   }
 
-  /// All entries in the order of their hashes.
+  /// All entries in hash order.
   /// - Complexity: O(n log n).
   var entriesByHash: [Entry] {
     entries.map { (hash: hash($0.key), entry: $0) }
@@ -62,7 +63,7 @@ extension EntryTable {
     return count
   }
 
-  /// The entry before which so many others of the stretch stand, by hash.
+  /// The entry with the given rank, in hash order, within a hash range.
   private func entry(at place: Int, from start: UInt64, through end: UInt64) -> Entry? {
     var found: [(hash: UInt64, entry: Entry)] = []
     forEach(from: start, through: end) { found.append(($0, $1)) }

@@ -1,8 +1,8 @@
 import EngineAPI
 
 extension EntryTable {
-  /// A lookup has two cache misses, the slot and the entry. This overlaps those of up to 32 keys.
-  /// - Returns: false if the first keys are the same, such as a queue's, and so are in the cache.
+  /// Overlaps the cache misses of up to 32 lookups. Each lookup has two: the slot and the entry.
+  /// - Returns: false if the first keys are identical, as with a queue, and thus already cached.
   @inline(__always) @discardableResult
   func prefetchKeys(_ next: () -> Word?) -> Bool {
     withUnsafeTemporaryAllocation(of: UInt64.self, capacity: 32) { hashes in

@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension EntryTable {
-  /// Calls for each entry, in slot order. The table must not change meanwhile.
+  /// Calls `body` for each entry in slot order. The table must not change during the iteration.
   func forEach(_ body: (Entry) -> Void) {
     for slots in [old, main] {
       guard let slots else { continue }
@@ -11,7 +11,7 @@ extension EntryTable {
     }
   }
 
-  /// As ``forEach(_:)``, until the body says that it has enough.
+  /// Like ``forEach(_:)``, but stops when `body` returns false.
   func forEachWhile(_ body: (Entry) -> Bool) {
     for slots in [old, main] {
       guard let slots else { continue }
@@ -29,17 +29,17 @@ extension EntryTable {
     return result
   }
 
-  /// Visits the entries of the next stretch of hash space.
+  /// Visits the entries in the next range of hash space.
   ///
-  /// The cursor is a place in hash space, not a slot, so it survives resizes: an entry that is
-  /// there from the first call to the last is visited at least once (and, while nothing is resized,
-  /// exactly once).
+  /// The cursor is a position in hash space, not a slot, so it survives resizes. An entry that
+  /// exists throughout the scan is visited at least once, and exactly once if the table is not
+  /// resized.
   /// - Parameters:
-  ///   - cursor: 0 to begin.
-  ///   - count: about how many slots to look at.
-  /// - Returns: where to go on, 0 at the end.
+  ///   - cursor: 0 to start a scan.
+  ///   - count: roughly how many slots to examine.
+  /// - Returns: the next cursor, or 0 when the scan is complete.
   func scan(from cursor: UInt64, count: Int, _ visit: (Entry) -> Void) -> UInt64 {
-    // Cursors count stretches of 2^-32 of hash space, plus one, so that they stay readable numbers.
+    // A cursor is the top 32 bits of a hash, which keeps it short enough to read.
     let start = cursor << 32
     let slotsLeft = main.slotCount - Int(truncatingIfNeeded: start >> main.shift)
     let isLast = count >= slotsLeft
@@ -49,7 +49,7 @@ extension EntryTable {
     return end >> 32
   }
 
-  /// Visits the entries whose hashes are in a stretch, each with its hash.
+  /// Visits each entry whose hash is in a range, passing the hash too.
   @inline(__always)
   func forEach(
     from start: UInt64, through end: UInt64, _ visit: (_ hash: UInt64, _ entry: Entry) -> Void
@@ -66,8 +66,7 @@ extension EntryTable {
     let lastHome = Int(truncatingIfNeeded: end >> slots.shift)
     var looked = 0
     var passedLastHome = false
-    // On to the end of the run behind the last home slot: entries of these hashes may have been
-    // pushed there.
+    // Continue past the last home slot to the end of its run, where displaced entries may be.
     while looked < slots.slotCount {
       let slot = slots.memory[index]
       if passedLastHome, slot == 0 { break }
@@ -82,7 +81,7 @@ extension EntryTable {
     }
   }
 
-  /// Checks the invariants; for tests.
+  /// Checks the invariants. Used by tests.
   func checkInvariants() {
     var found = 0
     for slots in [old, main] {

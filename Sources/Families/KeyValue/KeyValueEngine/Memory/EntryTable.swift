@@ -1,35 +1,35 @@
 import CPrefetch
 import EngineAPI
 
-/// A hash table of entries: open addressing, linear probing, rehashed a few slots at a time.
+/// A hash table of entries with open addressing, linear probing and incremental rehashing.
 ///
-///     slot = 16 bits of the hash │ 48 bits of the entry's address        0 = empty, 1 = moved on
-///     home = the top bits of the hash, so slots stand in (nearly) the order of the hashes:
+///     slot = 16 bits of the hash │ 48 bits of the entry's address        0 = empty, 1 = moved
+///     home = the top bits of the hash, so slots are (nearly) in hash order:
 ///
 ///     ┌────┬────┬────┬────┬────┬────┬────┬────┐   doubling: home i becomes 2i or 2i + 1,
-///     │ 0… │ 1… │    │ 3… │ 3… │ 4… │    │ 7… │   so a place in hash order stays a place
-///     └────┴────┴────┴────┴────┴────┴────┴────┘   through any resize: that is SCAN's cursor
+///     │ 0… │ 1… │    │ 3… │ 3… │ 4… │    │ 7… │   so a position in hash order is stable
+///     └────┴────┴────┴────┴────┴────┴────┴────┘   across resizes: that is SCAN's cursor
 ///
-/// While it is being rehashed there are two tables; each operation moves a few slots from the old
-/// one.
+/// During a rehash there are two tables, and each operation migrates a few slots from the old one.
 ///
 /// Invariants:
-/// 1. An entry is reachable from its home slot over full (or moved) slots only.
-/// 2. The main table has no moved slots; the old one only before `movedCount`, or where an entry
-///    was removed.
-/// 3. `count` is the number of entries in both; the main one is never more than 3/4 full.
+/// 1. Every slot between an entry's home slot and the entry is full or marked as moved.
+/// 2. The main table has no moved slots. The old table has them only before `movedCount` or where
+///    an entry was removed.
+/// 3. `count` is the number of entries in both tables. The main table is at most 3/4 full.
 ///
-/// **Source:** Knuth, TAOCP vol. 3, §6.4, algorithms L and R; incremental rehashing after Redis's
+/// **Source:** Knuth, TAOCP vol. 3, §6.4, Algorithms L and R; incremental rehashing as in Redis's
 /// dict.c.
-/// **Differs:** Redis chains; its SCAN counts in reverse binary, ours walks hash space.
+/// **Differs:** Redis uses chaining and a reverse-binary SCAN cursor; Loupe's cursor advances
+/// through hash space.
 struct EntryTable {
   static let slotCountMin = 8
-  /// Slots that each operation moves while a rehash goes on.
+  /// The number of slots that each operation migrates during a rehash.
   static let movedSlotsPerOperation = 8
   private static let addressMask: UInt64 = (1 << 48) - 1
   private static let moved: UInt64 = 1
 
-  /// One array of slots. `shift` takes a hash to its home.
+  /// One array of slots. A hash shifted right by `shift` gives its home slot.
   struct Slots {
     var memory: UnsafeMutablePointer<UInt64>
     var slotCount: Int
@@ -47,7 +47,7 @@ struct EntryTable {
 
   private(set) var main: Slots
   private(set) var old: Slots?
-  /// Slots of the old table before this one have been moved.
+  /// The number of leading slots of the old table that have been migrated.
   private(set) var movedCount = 0
   private(set) var count = 0
   private(set) var mainCount = 0
@@ -60,14 +60,14 @@ struct EntryTable {
     main = Slots(slotCount: Self.slotCount(for: capacity), heap: heap)
   }
 
-  /// The fewest slots that take so many entries.
+  /// The smallest slot count that can hold `count` entries.
   private static func slotCount(for count: Int) -> Int {
     var slotCount = slotCountMin
     while slotCount * 3 < count * 4 { slotCount *= 2 }
     return slotCount
   }
 
-  /// Frees the slots; the entries are the caller's to free first.
+  /// Frees the slots. The caller must free the entries first.
   func destroy() {
     main.free(heap)
     old?.free(heap)
@@ -88,15 +88,15 @@ struct EntryTable {
     return Self.slot(of: key, hash: hash, in: old).map { Self.entry(old.memory[$0]) }
   }
 
-  /// This many keys stay in the processor's caches without prefetching.
+  /// A table with at most this many keys stays in the CPU caches without prefetching.
   static let cachedKeyCountMax = 4096
 
-  /// Begins to fetch the slot at which the search for a key starts.
+  /// Prefetches a key's home slot.
   func prefetchSlot(hash: UInt64) {
     prefetch_memory(main.memory + Int(truncatingIfNeeded: hash >> main.shift))
   }
 
-  /// Begins to fetch the entry that a key most likely has.
+  /// Prefetches the entry that most likely holds the key.
   func prefetchEntry(hash: UInt64) {
     var index = Int(truncatingIfNeeded: hash >> main.shift)
     while main.memory[index] != 0, main.memory[index] & ~Self.addressMask != hash << 48 {
@@ -105,14 +105,14 @@ struct EntryTable {
     Self.prefetchEntry(in: main.memory[index])
   }
 
-  /// An entry with a short key and value lies in two lines of the cache at most.
+  /// An entry with a short key and value spans at most two cache lines.
   private static func prefetchEntry(in slot: UInt64) {
     guard isFull(slot) else { return }
     prefetch_memory(entry(slot).base)
     prefetch_memory(entry(slot).base + 40)
   }
 
-  /// Puts in an entry whose key is known to be absent.
+  /// Inserts an entry whose key is known to be absent.
   mutating func insert(_ entry: Entry, hash: UInt64) {
     if old != nil { moveSome() }
     if (mainCount + 1) * 4 > main.slotCount * 3 { resize(to: main.slotCount * 2) }
@@ -120,7 +120,7 @@ struct EntryTable {
     count += 1
   }
 
-  /// Puts an entry where another with the same key stands (it was reallocated).
+  /// Replaces an entry with its reallocated version, which has the same key.
   mutating func replace(_ entry: Entry, with newEntry: Entry, hash: UInt64) {
     let slot = Self.pack(newEntry, hash: hash)
     if let index = Self.slot(ofAddress: entry, hash: hash, in: main) {
@@ -130,7 +130,7 @@ struct EntryTable {
     }
   }
 
-  /// Takes an entry out. The caller frees it.
+  /// Removes an entry and returns it. The caller must free it.
   mutating func remove(_ key: Word, hash: UInt64) -> Entry? {
     if old != nil { moveSome() }
     if let slot = Self.slot(of: key, hash: hash, in: main) {
@@ -157,7 +157,7 @@ struct EntryTable {
 
   @inline(__always)
   static func entry(_ slot: UInt64) -> Entry {
-    // A full slot holds an address.
+    // A full slot always holds a non-null address.
     Entry(
       base: UnsafeMutableRawPointer(bitPattern: UInt(slot & addressMask)).unsafelyUnwrapped)
   }
@@ -197,7 +197,7 @@ struct EntryTable {
     mainCount += 1
   }
 
-  /// Moves later entries of the run back, so that no slot has to be marked (algorithm R).
+  /// Shifts later entries of the run back, so that deletion needs no tombstone (Algorithm R).
   private func closeGap(at slot: Int) {
     var gap = slot
     var index = slot
@@ -227,7 +227,7 @@ struct EntryTable {
     moveSome()
   }
 
-  /// Lies as a table that was just made for its entries: no rehash is under way.
+  /// Resizes the table to fit its entries and finishes any rehash, like a freshly built table.
   mutating func settle() {
     let slotCount = Self.slotCount(for: count)
     if main.slotCount != slotCount { resize(to: slotCount) }
@@ -239,12 +239,12 @@ struct EntryTable {
     resize(to: main.slotCount / 4 < Self.slotCountMin ? Self.slotCountMin : main.slotCount / 4)
   }
 
-  /// Moves the next few slots of the old table; drops it after the last.
+  /// Migrates the next few slots of the old table, and frees it after the last one.
   mutating func moveSome() {
     guard let source = old else { return }
     let end = min(movedCount + Self.movedSlotsPerOperation, source.slotCount)
     while movedCount < end {
-      // Each key is read for its hash.
+      // Prefetch upcoming entries, because each key must be read to recompute its hash.
       let ahead = min(movedCount + 2 * Self.movedSlotsPerOperation, source.slotCount - 1)
       Self.prefetchEntry(in: source.memory[ahead])
       let slot = source.memory[movedCount]

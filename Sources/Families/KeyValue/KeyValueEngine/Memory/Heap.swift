@@ -1,9 +1,9 @@
-/// Where the values of a keyspace live, and the count of what they take.
+/// Allocates the values of a keyspace and tracks their memory use.
 ///
-/// A value here is memory behind a pointer with one owner: Swift's arrays and classes cost a
-/// header, a reference count and an exclusivity check each, which at millions of small values is
-/// most of the cost. Sizes are counted as glibc's allocator hands them out, so `maxmemory` means
-/// the same in every process.
+/// Each value is manually managed memory with a single owner. Swift arrays and classes add a
+/// header, reference counting and exclusivity checks, which dominate the cost of millions of small
+/// values. Sizes are counted as glibc's allocator rounds them, so `maxmemory` means the same in
+/// every process.
 struct Heap {
   private let counter: UnsafeMutablePointer<Int>
 
@@ -12,7 +12,7 @@ struct Heap {
     counter.initialize(to: 0)
   }
 
-  /// Gives up the counter itself. All that was allocated must have been freed.
+  /// Frees the usage counter. All allocations must have been freed first.
   func destroy() { counter.deallocate() }
 
   var usedBytes: Int { counter.pointee }
@@ -22,12 +22,12 @@ struct Heap {
     return .allocate(byteCount: size, alignment: 8)
   }
 
-  /// - Parameter size: what ``allocate(_:)`` was given for it.
+  /// - Parameter size: the size that was passed to ``allocate(_:)``.
   func free(_ memory: UnsafeMutableRawPointer, size: Int) {
     counter.pointee -= Self.chunkSize(of: size)
     memory.deallocate()
   }
 
-  /// What the allocator takes for a request: 8 bytes of header, multiples of 16, at least 32.
+  /// The chunk size for a request: an 8-byte header, rounded up to a multiple of 16, at least 32.
   static func chunkSize(of size: Int) -> Int { max(32, (size + 23) & ~15) }
 }

@@ -1,15 +1,15 @@
-/// A short sequence of byte strings in one blob: what small hashes and sorted sets, and the nodes
-/// of lists are.
+/// A short sequence of byte strings in one blob. It stores small hashes, small sorted sets and the
+/// nodes of lists.
 ///
-/// Each element is
+/// Each element has this layout:
 ///
 /// | size | field |
 /// | --- | --- |
 /// | 1 or 5 | size of the data: one byte below 254, else 254 and four bytes little-endian |
 /// | … | data |
-/// | 1 or 5 | the size of the two fields before, low byte last, so that it reads backwards: one byte below 254, else four bytes little-endian and 254 |
+/// | 1 or 5 | the size of the two preceding fields, for backward traversal: one byte below 254, else four bytes little-endian and 254 |
 ///
-/// **Source:** Redis's listpack.md. **Differs:** integers are kept as their digits.
+/// **Source:** Redis's listpack.md. **Differs:** integers are stored as decimal digits.
 struct Listpack {
   var blob: Blob
 
@@ -25,7 +25,7 @@ struct Listpack {
 
   func free(_ heap: Heap) { blob.free(heap) }
 
-  /// Where an element begins, in bytes from the first. `endOffset` is behind the last.
+  /// The byte offset just past the last element. Elements are addressed by their byte offsets.
   var endOffset: Int { blob.count }
 
   // MARK: - Reading
@@ -35,14 +35,14 @@ struct Listpack {
     return Word(start: blob.start + dataOffset, count: size)
   }
 
-  /// Where the element behind this one begins.
+  /// The offset of the next element.
   func next(_ offset: Int) -> Int {
     let (dataOffset, size) = header(at: offset)
     let front = dataOffset - offset + size
     return offset + front + (front < 254 ? 1 : 5)
   }
 
-  /// Where the element before `offset` begins. `offset > 0`.
+  /// The offset of the previous element. Requires `offset > 0`.
   func previous(_ offset: Int) -> Int {
     let last = blob.start.load(fromByteOffset: offset - 1, as: UInt8.self)
     if last < 254 { return offset - 1 - Int(last) }
@@ -50,7 +50,7 @@ struct Listpack {
     return offset - 5 - Int(size)
   }
 
-  /// The offset of the element at an index, `0 ..< count`; walks from the nearer end.
+  /// The offset of the element at an index in `0 ..< count`. Scans from the nearer end.
   func offset(ofIndex index: Int) -> Int {
     if index <= count / 2 {
       var offset = 0
@@ -62,7 +62,8 @@ struct Listpack {
     return offset
   }
 
-  /// The offset of the first element equal to `word`, looking at every `step`-th from `offset` on.
+  /// The offset of the first element equal to `word`, checking every `step`-th element from
+  /// `offset`.
   func find(_ word: Word, from offset: Int = 0, step: Int = 1) -> Int? {
     var place = offset
     let end = endOffset
@@ -96,8 +97,8 @@ struct Listpack {
 
   mutating func append(_ word: Word, heap: Heap) { insert(word, at: endOffset, heap: heap) }
 
-  /// Puts an element before the one at `offset` (or at the end). `word` must not be part of this
-  /// pack.
+  /// Inserts an element at `offset`, which may be the end. `word` must not point into this
+  /// listpack.
   mutating func insert(_ word: Word, at offset: Int, heap: Heap) {
     let front = (word.count < 254 ? 1 : 5) + word.count
     let size = front + (front < 254 ? 1 : 5)
@@ -114,7 +115,7 @@ struct Listpack {
     blob.userCount += 1
   }
 
-  /// Takes out the element at `offset`; the one behind it then begins there.
+  /// Removes the element at `offset`. The next element then starts at that offset.
   mutating func remove(at offset: Int) {
     let end = next(offset)
     blob.userCount -= 1
@@ -123,7 +124,7 @@ struct Listpack {
     blob.setCount(blob.count - (end - offset))
   }
 
-  /// Replaces the element at `offset`. `word` must not be part of this pack.
+  /// Replaces the element at `offset`. `word` must not point into this listpack.
   mutating func replace(at offset: Int, with word: Word, heap: Heap) {
     let present = element(at: offset)
     if present.count == word.count, let source = word.baseAddress {

@@ -1,5 +1,5 @@
 extension UnsafeRawBufferPointer {
-  /// Whether two byte strings are the same.
+  /// Whether two byte strings are equal.
   @inline(__always)
   func equals(_ other: Word) -> Bool {
     guard count == other.count else { return false }
@@ -11,7 +11,7 @@ extension UnsafeRawBufferPointer {
     return true
   }
 
-  /// Whether this is a word, in any case; `lowercase` must be lower-case ASCII.
+  /// Whether this equals a keyword, ignoring case. `lowercase` must be lowercase ASCII.
   func isWord(_ lowercase: StaticString) -> Bool {
     guard count == lowercase.utf8CodeUnitCount else { return false }
     for index in 0..<count {
@@ -22,10 +22,10 @@ extension UnsafeRawBufferPointer {
     return true
   }
 
-  /// Orders byte strings as `memcmp` does, a prefix first.
+  /// Orders byte strings like `memcmp`; a prefix sorts first.
   func precedes(_ other: Word) -> Bool { compared(to: other) < 0 }
 
-  /// Negative, zero or positive, as `memcmp` and then the length say.
+  /// Compares bytewise like `memcmp`, then by length. The result is negative, zero or positive.
   func compared(to other: Word) -> Int {
     let shared = Swift.min(count, other.count)
     var index = 0
@@ -36,13 +36,13 @@ extension UnsafeRawBufferPointer {
     return count - other.count
   }
 
-  /// A copy.
+  /// An owned copy of the bytes.
   var copied: [UInt8] { Array(self) }
 
-  /// The bytes as text, replacing what is not UTF-8.
+  /// The bytes as a string, with invalid UTF-8 replaced.
   var text: String { String(decoding: self, as: UTF8.self) }
 
-  /// The number that the bytes are the one canonical decimal form of, as Redis's string2ll has it.
+  /// The integer value if the bytes are in canonical decimal form, as in Redis's `string2ll`.
   var integer: Int64? {
     guard count > 0, count <= 20 else { return nil }
     var index = 0
@@ -69,13 +69,13 @@ extension UnsafeRawBufferPointer {
   }
 }
 
-/// Calls with the bytes of a string as a word.
+/// Calls `body` with a byte array borrowed as a ``Word``.
 @inline(__always)
 func withWord<Result>(_ bytes: [UInt8], _ body: (Word) -> Result) -> Result {
   bytes.withUnsafeBytes(body)
 }
 
-/// Calls with the decimal digits of a number, without allocating.
+/// Calls `body` with the decimal digits of a number, without allocating.
 func withDigits<Result>(_ value: Int64, _ body: (Word) -> Result) -> Result {
   withUnsafeTemporaryAllocation(byteCount: 24, alignment: 1) { buffer in
     var position = 24

@@ -1,28 +1,28 @@
 import EngineAPI
 import Storage
 
-/// The log of the kv engine: what a record holds, and when it goes to the disk.
+/// The kv engine's command log: its record format and its write and sync policy.
 ///
-/// A record is one step, all or nothing. Integers are varints:
+/// Each record is applied atomically. Integers are varints:
 ///
 /// | field | |
 /// | --- | --- |
-/// | time | milliseconds since 1970 when the commands ran |
-/// | database | the number selected |
+/// | time | the Unix time in milliseconds at which the commands ran |
+/// | database | the index of the selected database |
 /// | command count | 1, or more for a transaction |
 /// | per command | word count, then each word as size and bytes |
 final class CommandLog {
   static let prefix = "log"
-  /// A larger buffer is handed to the disk before the next change, whatever `appendfsync` says.
+  /// A larger buffer is written to disk before the next change, regardless of `appendfsync`.
   static let bufferSizeMax = 64 << 10
 
   let disk: any Disk
   var log: WriteAheadLog?
-  /// What a refusal of the disk has left to do.
+  /// The recovery work that is pending after a disk error.
   var health = LogHealth.well
-  /// No snapshot is tried before, in the environment's time.
+  /// The earliest time, on the environment's clock, at which a snapshot may be retried.
   var nextRewriteMilliseconds: Int64 = 0
-  /// Why the log could not be shortened when it was long enough; nil if it could.
+  /// The error of the last automatic log rewrite; nil if it succeeded.
   var rewriteFailure: StorageError?
 
   init(disk: any Disk) { self.disk = disk }
@@ -69,7 +69,7 @@ final class CommandLog {
     }
   }
 
-  /// Whether something is to be done before the next change; see ``KeyValueEngine/prepareLog()``.
+  /// Whether the log needs work before the next change; see ``KeyValueEngine/prepareLog()``.
   @inline(__always)
   func needsCare(_ setting: LogSync) -> Bool {
     guard let log else { return false }
@@ -77,7 +77,7 @@ final class CommandLog {
       || setting.isAlways && log.durableLSN < log.endLSN
   }
 
-  /// Hands the buffer to the disk. If it refuses, the buffer is kept.
+  /// Writes the buffer to disk. If the write fails, the buffer is kept.
   func write() throws(StorageError) {
     do throws(StorageError) { try log?.write() } catch {
       health = .writeDue(error)
@@ -85,7 +85,7 @@ final class CommandLog {
     }
   }
 
-  /// Makes everything durable.
+  /// Writes the buffer and syncs the log, making all records durable.
   func sync(at now: Int64) throws(StorageError) {
     log?.lastSyncMilliseconds = now
     try write()
@@ -107,14 +107,14 @@ final class CommandLog {
 
   // MARK: - Reading
 
-  /// One record, decoded.
+  /// A decoded log record.
   struct Record: Equatable {
     var time: Int64
     var databaseIndex: Int
     var commands: [[[UInt8]]]
   }
 
-  /// - Returns: nil if the bytes are no record.
+  /// - Returns: nil if the bytes are not a valid record.
   static func decode(_ payload: [UInt8]) -> Record? {
     payload.withUnsafeBytes { bytes in
       var reader = RecordReader(bytes)
@@ -134,9 +134,9 @@ final class CommandLog {
   }
 }
 
-/// What happens between statements.
+/// Periodic syncs, which run between statements.
 extension CommandLog {
-  /// How long `everysec` waits.
+  /// The sync interval of `appendfsync everysec`.
   static let syncIntervalMilliseconds: Int64 = 1000
 
   func needsPeriodicSync(_ setting: LogSync, now: Int64) -> Bool {

@@ -1,9 +1,9 @@
 import EngineAPI
 import Storage
 
-/// Snapshots that shorten the log.
+/// Checkpoints, which write a snapshot so that the log can be truncated.
 extension KeyValueEngine {
-  /// Writes a snapshot of everything and drops the log before it.
+  /// Writes a full snapshot and deletes the log records that precede it.
   func checkpoint() throws(EngineError) {
     do throws(StorageError) {
       try heal()

@@ -1,15 +1,15 @@
 import EngineAPI
 import Storage
 
-/// Opening: the newest snapshot, then the log behind it.
+/// Recovery: loads the newest snapshot and then replays the log after it.
 extension KeyValueEngine {
-  /// Brings the keyspace to what the disk holds.
+  /// Rebuilds the keyspace from disk.
   func recover() throws(EngineError) {
     do throws(StorageError) { try read() } catch { throw error.engineError }
   }
 
-  /// Reads everything anew, as opening does. Sessions keep what they wait for, watch and listen to;
-  /// settings and statistics stay. After an error all keys are as they were.
+  /// Reloads the keyspace from disk, as at startup. Sessions keep their waits, watches and
+  /// subscriptions, and settings and statistics carry over. On error the keyspace is unchanged.
   func read() throws(StorageError) {
     let previous = keyspace
     keyspace = Keyspace(
@@ -30,8 +30,9 @@ extension KeyValueEngine {
     keyspace.statistics.pointee.changeCountAtSnapshot = keyspace.changeCount - unsavedCount
   }
 
-  /// The seed of all hash tables. It is kept on the disk, so that whoever opens an image of it has
-  /// the same tables. It need not survive a power cut: with another one only the tables differ.
+  /// The seed of all hash tables. It is stored on disk so that an engine opened from a disk image
+  /// has identical tables. It need not survive a power failure, as another seed changes only the
+  /// table layout.
   static func hashSeed(_ environment: Environment) -> UInt64 {
     let drawn = StableHash.hash("kv.hash", seed: environment.seed)
     do throws(DiskError) {
@@ -42,7 +43,7 @@ extension KeyValueEngine {
       }
       try file.write(withUnsafeBytes(of: drawn.littleEndian) { Array($0) }, at: 0)
     } catch {
-      // A disk that refuses is told of by the log.
+      // Ignore the error: the log will report a failing disk.
     }
     return drawn
   }
@@ -75,8 +76,8 @@ extension KeyValueEngine {
     recoveryReport.keyCount = keyspace.keyCount
   }
 
-  /// Runs the commands of a record at its time. What failed then fails again, and changes as
-  /// little.
+  /// Replays a record's commands at its timestamp. A command that failed originally fails again,
+  /// with the same effects.
   func replay(_ record: CommandLog.Record, for session: KeyValueSession) {
     session.databaseIndex = record.databaseIndex
     let table = CommandTable.shared

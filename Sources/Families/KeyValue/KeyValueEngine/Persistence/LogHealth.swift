@@ -1,20 +1,19 @@
 import EngineAPI
 import Storage
 
-/// What a disk that refused has left to do. Until it is done nothing may be changed; what was
-/// acknowledged before stays in memory, and in the log's buffer if it never reached the disk.
+/// The recovery work that is pending after a disk error. Writes are rejected until it is done.
+/// Acknowledged writes stay in memory, and in the log's buffer if they never reached the disk.
 ///
-/// **Source:** Redis, aof.c, flushAppendOnlyFile: under `everysec` a failed write is tried again,
-/// and changes are refused meanwhile. **Differs:** under `always` Redis ends; here the change that
-/// could not be made durable is taken back.
+/// **Source:** Redis, aof.c, flushAppendOnlyFile: under `everysec` a failed write is retried, and
+/// writes are rejected in the meantime. **Differs:** under `always` Redis exits; Loupe rolls back
+/// the change that could not be made durable.
 enum LogHealth {
   case well
-  /// The buffer was not taken. It is offered again.
+  /// Writing the buffer failed and must be retried.
   case writeDue(StorageError)
-  /// A sync failed, so nobody knows what the file holds: all keys go into a snapshot, and the log
-  /// begins anew.
+  /// A sync failed, so the file's contents are unknown. A full snapshot and a new log are needed.
   case rewriteDue(StorageError)
-  /// A change that was refused is still among the keys: the log is cut back and read anew.
+  /// A rejected change is still in the keyspace. The log must be truncated and reloaded.
   case rollBackDue(StorageError)
 
   var error: StorageError? {
@@ -28,12 +27,12 @@ enum LogHealth {
 }
 
 extension KeyValueEngine {
-  /// Snapshots are large: after one that failed, the next is not tried before so many milliseconds.
+  /// The delay before retrying a failed snapshot, because snapshots are large.
   static let rewriteIntervalMilliseconds: Int64 = 1000
 
-  /// Before a change: hands a full buffer to the disk, and does what is due. Under `always` all
-  /// that was changed before must be durable, so that a change that fails is taken back alone.
-  /// - Throws: `MISCONF` while the disk refuses.
+  /// Runs before a change: does any pending recovery work and writes out the buffer. Under `always`
+  /// it also syncs all earlier changes, so that a failure rolls back only the new change.
+  /// - Throws: `MISCONF` while the disk is failing.
   func prepareLog() throws(EngineError) {
     do throws(StorageError) {
       try heal()
@@ -44,7 +43,7 @@ extension KeyValueEngine {
     }
   }
 
-  /// Does what a disk that refused has left to do.
+  /// Performs the recovery work that is pending after a disk error.
   func heal() throws(StorageError) {
     switch store.health {
     case .well: return
@@ -60,7 +59,7 @@ extension KeyValueEngine {
     store.health = .well
   }
 
-  /// Puts all keys into a snapshot and begins a log behind everything that the old one may hold.
+  /// Writes a full snapshot and starts a new log at an LSN past anything that the old log may hold.
   private func beginLogAnew() throws(StorageError) {
     guard let log = store.log else { return }
     let lsn = log.nextBase()
@@ -69,22 +68,22 @@ extension KeyValueEngine {
     }
     try log.abandonSegment()
     noteSnapshot()
-    // What is old takes room; if it can't go now, the next snapshot removes it.
+    // Remove the old files. If that fails, the next snapshot removes them.
     do throws(StorageError) {
       try log.removeSegments(before: lsn)
       try SnapshotFile.format.remove(before: lsn, on: environment.disk)
     } catch {}
   }
 
-  /// A change could not be made durable and is not to be acknowledged: the keyspace is read anew
-  /// from the disk, which never held the change.
+  /// Rolls back a change that could not be made durable and must not be acknowledged, by reloading
+  /// the keyspace from disk, which never held the change.
   func takeBack(after error: StorageError) {
     store.health = .rollBackDue(error)
     do throws(StorageError) {
       try readBack()
       store.health = .well
     } catch {
-      // It is tried again before the next change.
+      // The rollback is retried before the next change.
     }
   }
 

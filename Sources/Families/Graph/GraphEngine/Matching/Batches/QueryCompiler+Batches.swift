@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// The steps of a plan that take rows by batches.
+/// Compiles the steps of a match plan into operators that process rows in batches.
 ///
 ///     (p:Person {id: 7})-[:KNOWS]->(f) WHERE f.born > 1990
 ///     seek ──► expand ──► filter ──► rows, or groups
 extension QueryCompiler {
   private typealias Maker = (any BatchTarget) -> any BatchTarget
 
-  /// Makes a stage of the first steps of a plan, as far as batches can take them.
-  /// - Returns: nil where a row at a time is as fast: a few nodes that an index finds.
+  /// Compiles the longest prefix of a plan that supports batch execution into one stage.
+  /// - Returns: nil if row-at-a-time execution is as fast, as for a plain index seek.
   func batches(_ allSteps: [MatchStep], of graph: PatternGraph) throws(EngineError)
     -> (stage: Stage, stepCount: Int)?
   {
@@ -52,7 +52,7 @@ extension QueryCompiler {
     }
   }
 
-  // Columns.
+  // Batch columns.
 
   private static func newColumns(of step: MatchStep, _ graph: PatternGraph) -> [MatchBatch.Column] {
     switch step {
@@ -67,7 +67,7 @@ extension QueryCompiler {
     }
   }
 
-  /// Nodes of earlier clauses from which, or to which, relationships lead.
+  /// Columns for the relationship endpoints that earlier clauses have already bound.
   private static func boundColumns(of steps: [MatchStep], _ graph: PatternGraph)
     -> [MatchBatch.Column]
   {
@@ -81,7 +81,7 @@ extension QueryCompiler {
     return columns
   }
 
-  /// For each step, the slots that something behind it asks for.
+  /// For each step, the slots that later steps or clauses read.
   private static func neededSlots(
     behind steps: [MatchStep], of graph: PatternGraph, isWhole: Bool
   ) -> [Set<Int>] {
@@ -92,7 +92,7 @@ extension QueryCompiler {
       result.append(needed)
       switch step {
       case .filter(let condition): needed.formUnion(graph.conditions[condition].slots)
-      // The filters after a scan need all slots that its join does.
+      // The filters after a scan need every slot that the scan's join needs.
       case .start(_, .seek), .start(_, .seekNumber): needed.formUnion(all)
       case .expand(let edge, _, _):
         let edge = graph.edges[edge]
@@ -107,7 +107,7 @@ extension QueryCompiler {
     return result.reversed()
   }
 
-  // Steps.
+  // Batch operators.
 
   private static func stage(_ makers: [Maker], startingWith bound: [MatchBatch.Column]) -> Stage {
     { next in
@@ -167,9 +167,9 @@ extension QueryCompiler {
     }
   }
 
-  // Tests.
+  // Batch predicates.
 
-  /// The fastest way to ask for a condition.
+  /// Compiles a condition into the fastest batch predicate that can evaluate it.
   private func test(of condition: PatternGraph.Condition, in graph: PatternGraph)
     throws(EngineError) -> BatchFilter.Test
   {
@@ -199,7 +199,7 @@ extension QueryCompiler {
     }
   }
 
-  /// Whether an expression has the same value for all rows that a match finds for one row before.
+  /// Whether an expression is constant across all matches of one input row.
   private func isFixed(_ expression: Expression, in graph: PatternGraph) -> Bool {
     switch expression.kind {
     case .null, .boolean, .integer, .float, .text, .parameter: true
@@ -213,7 +213,7 @@ extension QueryCompiler {
     }
   }
 
-  /// A node or a relationship, or a property of it, as a batch may have it.
+  /// Resolves an expression to a batch column or one of its properties; nil for anything else.
   func batchPart(of expression: Expression, in scope: Scope) -> BatchPart? {
     switch expression.kind {
     case .variable(let name):
@@ -230,7 +230,7 @@ extension QueryCompiler {
 }
 
 extension PatternGraph.Edge {
-  /// Whether one relationship could stand for both, so that it must be seen to that none does.
+  /// Whether one relationship could match both edges, which requires a uniqueness check.
   func mayShareRelationships(with other: PatternGraph.Edge) -> Bool {
     guard let types = pattern.types?.alternatives, let others = other.pattern.types?.alternatives
     else { return true }
@@ -239,7 +239,7 @@ extension PatternGraph.Edge {
 }
 
 extension Comparison.Operator {
-  /// The same with both sides exchanged.
+  /// The equivalent operator when the two operands are swapped.
   var flipped: Comparison.Operator {
     switch self {
     case .equal, .unequal: self

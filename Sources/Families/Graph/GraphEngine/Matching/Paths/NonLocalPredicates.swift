@@ -72,7 +72,7 @@ extension QueryCompiler {
 }
 
 extension PatternGraph {
-  /// The variables that have values when only these slots of the clause are filled.
+  /// The variables that are bound when only the given slots of the clause are filled.
   func scope(knowing known: Set<Int>) -> Scope {
     scope.keeping { known.contains($0.slot) || !newSlots.contains($0.slot) }
   }

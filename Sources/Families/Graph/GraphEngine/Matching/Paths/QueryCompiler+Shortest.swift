@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension QueryCompiler {
-  /// The shortest paths between two nodes that are known.
+  /// Compiles a shortest-path search between two bound nodes.
   func shortest(_ index: Int, of graph: PatternGraph, knowing known: Set<Int>) throws(EngineError)
     -> Stage
   {
@@ -32,7 +32,7 @@ extension QueryCompiler {
             }
             if isFound || accepts == nil || first == last { return true }
           }
-          // Only longer ones may be as they should be, or several are wanted.
+          // Fall back to a trail search: the shortest paths failed the filter, or more are needed.
           var (count, groupCount, length, wantsMore) = (0, 0, -1, true)
           var search = TrailSearch(steps)
           let bounds = edge.pattern.length ?? .init(min: 1, max: 1)
@@ -51,7 +51,7 @@ extension QueryCompiler {
     }
   }
 
-  /// What a path must be like to count among the shortest. A condition on two selected paths
+  /// The filter that a path must pass to count as shortest. A condition on two selected paths
   /// applies to the later one.
   private func acceptance(of edge: Int, in graph: PatternGraph, knowing known: Set<Int>) -> Filter?
   {
@@ -107,8 +107,8 @@ extension QueryCompiler {
     return filters
   }
 
-  /// The shortest of whole paths with several parts: all are found first, then some are kept for
-  /// each pair of ends.
+  /// Applies a shortest-path selector to a multi-part pattern: finds all matches, then keeps the
+  /// selected ones for each pair of endpoints.
   func selectedPaths(_ pattern: PathPattern, where condition: Expression?, in scope: Scope)
     throws(EngineError) -> (stages: [Stage], scope: Scope, newSlots: [Int])
   {
@@ -169,7 +169,7 @@ extension QueryCompiler {
 }
 
 extension PathPattern.Selector {
-  /// How many paths are wanted between two nodes, and of how many lengths.
+  /// The maximum number of paths, and of distinct path lengths, per pair of endpoints.
   fileprivate var limits: (count: Int, groupCount: Int) {
     switch self {
     case .all: (.max, .max)

@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension QueryCompiler {
-  /// Follows a repeated pattern from a node that is known.
+  /// Compiles the expansion of a variable-length or quantified pattern from a bound node.
   func repeated(
     _ edge: PatternGraph.Edge, from node: Int, isInto: Bool, of graph: PatternGraph,
     after used: [PatternGraph.Edge]
@@ -21,16 +21,16 @@ extension QueryCompiler {
   }
 }
 
-/// Goes as deep as it can, then back.
+/// Expands a variable-length or quantified pattern by depth-first search.
 private struct RepeatedExpansion {
   let edge: PatternGraph.Edge
-  /// From the edge's start to its end.
+  /// Whether the expansion runs from the edge's start node to its end node.
   let isForward: Bool
   let from: Int
   let to: Int
-  /// The far node is known, too.
+  /// Whether the target node is already bound, as in Neo4j's `Expand(Into)`.
   let isInto: Bool
-  /// Slots of relationships that the clause has found already.
+  /// Slots of the relationships that this clause has already matched.
   let usedSlots: [Int]
   let steps: TrailSteps
   let next: (Frame) throws(EngineError) -> Bool
@@ -52,7 +52,7 @@ private struct RepeatedExpansion {
     }
   }
 
-  /// Whether the clause has found one of its relationships already.
+  /// Whether the clause has already matched one of the step's relationships.
   private func isUsed(_ step: TrailStep, _ frame: Frame) -> Bool {
     step.relationships.contains { number in
       usedSlots.contains { Expansion.isUsed(number, in: frame.slots[$0]) }

@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// Searches in circles around both ends at once, the smaller one first, until they meet.
+/// Bidirectional breadth-first search: expands the smaller frontier until the two searches meet.
 ///
 /// **Source:** Pohl, "Bi-directional search", Machine Intelligence 6, 1971.
 struct ShortestPaths {
   private let edge: PatternGraph.Edge
   private let types: TypeFilter
   private let length: RelationshipPattern.Length
-  /// All of the shortest are wanted, not one.
+  /// Whether to return all shortest paths rather than one.
   private let findsAll: Bool
 
   init(_ edge: PatternGraph.Edge, findsAll: Bool, _ store: GraphStore) {
@@ -17,7 +17,7 @@ struct ShortestPaths {
     length = edge.pattern.length ?? .init(min: 1, max: 1)
   }
 
-  /// A way back: over which relationship to which node one circle nearer, and the next such way.
+  /// An entry in a node's linked list of predecessors: a relationship and the node it came from.
   private struct Step {
     var relationship: UInt32
     var from: Int32
@@ -26,10 +26,10 @@ struct ShortestPaths {
 
   private struct Circle {
     var nodes = NumberTable()
-    /// The first of a node's steps; -1 in the middle.
+    /// The head of each node's predecessor list; -1 for the start node.
     var firstStep: ContiguousArray<Int32> = [-1]
     var steps: ContiguousArray<Step> = []
-    /// Places of the nodes that were reached last.
+    /// Indexes in `nodes` of the most recently reached nodes.
     var border = 0..<1
     var depth = 0
     let isForward: Bool
@@ -40,7 +40,7 @@ struct ShortestPaths {
     }
   }
 
-  /// - Returns: each path as its relationships: all of the shortest, or one of them.
+  /// - Returns: one or all shortest paths, each as a list of relationships.
   func paths(from start: UInt32, to end: UInt32, _ frame: Frame) throws(EngineError) -> [[UInt32]] {
     if start == end { return length.min == 0 ? [[]] : [] }
     var first = Circle(around: start, isForward: true)
@@ -52,7 +52,7 @@ struct ShortestPaths {
       let meeting =
         growsFirst ? try grow(&first, towards: last, frame) : try grow(&last, towards: first, frame)
       guard !meeting.isEmpty else { continue }
-      // All nodes where the circles touch have the same distance to both ends.
+      // Every node where the two searches meet is on a shortest path.
       var found: [[UInt32]] = []
       for node in meeting.sorted() {
         let backs = try ways(to: node, in: last, findsAll ? .max : 1, frame)
@@ -69,8 +69,8 @@ struct ShortestPaths {
     return []
   }
 
-  /// Goes on by one relationship from all nodes at the border.
-  /// - Returns: the nodes that the other circle has reached, too.
+  /// Expands the frontier by one hop.
+  /// - Returns: the nodes that the opposite search has also reached.
   private func grow(_ circle: inout Circle, towards other: Circle, _ frame: Frame)
     throws(EngineError) -> [UInt32]
   {
@@ -88,7 +88,7 @@ struct ShortestPaths {
             guard try filter(frame) else { continue }
           }
           let (reached, isNew) = circle.nodes.insert(link.neighbour)
-          // A node of an earlier circle is no step forward; one of this circle has one more way.
+          // Skip nodes of earlier levels. A node of this level gains another predecessor.
           guard isNew || findsAll && reached >= end else { continue }
           let before = isNew ? -1 : circle.firstStep[reached]
           circle.steps.append(
@@ -110,10 +110,10 @@ struct ShortestPaths {
     return meeting
   }
 
-  /// What a way takes: there may be very many.
+  /// The estimated memory of one path. It is tracked because there may be very many paths.
   private static func sizeBytes(of length: Int) -> Int { 48 + 4 * length }
 
-  /// The ways from the middle of a circle to a node in it.
+  /// Reconstructs the paths from a search's start node to `node`.
   private func ways(to node: UInt32, in circle: Circle, _ countMax: Int, _ frame: Frame)
     throws(EngineError) -> [[UInt32]]
   {

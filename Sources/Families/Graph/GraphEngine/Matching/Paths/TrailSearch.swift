@@ -1,17 +1,16 @@
 import EngineAPI
 
-/// Finds the trails between two nodes by their length, the shortest first. A trail has no
-/// relationship twice.
+/// Enumerates the trails between two nodes, shortest first. A trail never repeats a relationship.
 ///
-/// The graph is explored in circles around the start. For each length, what has been explored tells
-/// how far it is to the end from everywhere; only trails that can still come there are followed.
+/// The graph is explored breadth-first from the start node. For each length, the explored part
+/// gives every node's distance to the end node, which prunes trails that cannot reach it.
 ///
 /// **Source:** Korf, "Depth-first iterative-deepening: an optimal admissible tree search", 1985.
 struct TrailSearch {
   private let steps: TrailSteps
   private var nodes = NumberTable()
   private var depths: [Int] = []
-  /// Nodes before this place have been asked for their steps.
+  /// The number of leading entries of `nodes` that have been expanded.
   private var exploredCount = 0
   private var distances: [Int32] = []
 
@@ -22,7 +21,7 @@ struct TrailSearch {
 
   private var isExplored: Bool { exploredCount == nodes.count }
 
-  /// Looks at the steps of all nodes that are nearer than a depth.
+  /// Expands every node that is fewer than `depth` steps from the start.
   private mutating func explore(to depth: Int, _ frame: Frame) throws(EngineError) {
     while exploredCount < nodes.count, depths[exploredCount] < depth {
       for step in try steps.steps(from: nodes.numbers[exploredCount], frame)
@@ -33,7 +32,7 @@ struct TrailSearch {
     }
   }
 
-  /// Measures from everywhere how many steps it is to the end.
+  /// Computes each explored node's distance to the end node.
   private mutating func measure(to end: Int, _ frame: Frame) throws(EngineError) {
     var before = [[Int32]](repeating: [], count: nodes.count)
     for place in 0..<exploredCount {
@@ -55,7 +54,7 @@ struct TrailSearch {
     }
   }
 
-  /// Calls `body` with each trail until it answers false.
+  /// Calls `body` with each trail until it returns false.
   mutating func search(
     from start: UInt32, to end: UInt32, _ length: RelationshipPattern.Length, _ frame: Frame,
     _ body: ([TrailStep]) throws(EngineError) -> Bool
@@ -83,7 +82,7 @@ struct TrailSearch {
     }
   }
 
-  /// All trails of exactly one length.
+  /// Enumerates the trails of exactly `count` steps.
   private func follow(
     _ start: UInt32, _ target: Int, _ count: Int, _ frame: Frame,
     _ body: ([TrailStep]) throws(EngineError) -> Bool

@@ -1,15 +1,14 @@
 import EngineAPI
 
-/// One step of a trail: a relationship, or all that a repeated pattern has found once.
+/// One step of a trail: a relationship, or one iteration of a quantified path pattern.
 struct TrailStep {
   var end: UInt32
   var relationships: [UInt32]
-  /// What the variables of a repeated pattern stand for.
+  /// The values of the pattern's group variables in this iteration.
   var values: [GraphValue] = []
 }
 
-/// The steps that lead on from a node: found when they are first asked for, and kept while one row
-/// is looked at.
+/// The steps out of each node, computed lazily and cached for the current input row.
 final class TrailSteps {
   typealias Find = (UInt32, Frame) throws(EngineError) -> [TrailStep]
 
@@ -28,13 +27,13 @@ final class TrailSteps {
     return steps
   }
 
-  /// What to do behind a step.
+  /// How the traversal continues after a step.
   enum Turn { case goesOn, turnsBack, ends }
 
-  /// Follows all trails from a node, as deep as it can, then back. It does so without recursion, as
-  /// a trail may be long. None has a relationship twice.
-  /// - Parameter turn: is told of each trail, and of its last step.
-  /// - Returns: false if it was told to end.
+  /// Visits all trails from a node depth-first. It is iterative because trails can be long. A trail
+  /// never repeats a relationship.
+  /// - Parameter turn: called with each trail and its last step.
+  /// - Returns: false if `turn` stopped the traversal.
   func walk(
     from start: UInt32, _ frame: Frame,
     _ turn: ([TrailStep], TrailStep) throws(EngineError) -> Turn
@@ -68,9 +67,9 @@ final class TrailSteps {
 }
 
 extension QueryCompiler {
-  /// What finds the steps of an edge.
+  /// Compiles a factory for the step generator of an edge.
   /// - Parameters:
-  ///   - isForward: they are followed from the edge's start.
+  ///   - isForward: whether the steps run from the edge's start node.
   ///   - known: the slots of the clause that are filled before the edge is followed.
   func trailSteps(
     _ edge: PatternGraph.Edge, isForward: Bool, of graph: PatternGraph, knowing known: Set<Int>
@@ -92,7 +91,7 @@ extension QueryCompiler {
         for isOut in [true, false] where direction == .either || isOut == (direction == .right) {
           let lists = isOut ? frame.store.outgoing : frame.store.incoming
           for link in lists[Int(node)].links where types.takes(link.type, frame.store) {
-            // A loop is in both lists.
+            // A self-loop appears in both adjacency lists, so visit it only once.
             if !isOut, direction == .either, link.neighbour == node { continue }
             try frame.context.step()
             if let filter = edge.filter {
@@ -107,7 +106,7 @@ extension QueryCompiler {
     }
   }
 
-  /// A repeated pattern is a MATCH of its own, one end of which is known.
+  /// Compiles a quantified path pattern as a nested MATCH with one endpoint bound.
   private func steps(
     of group: RepeatedPath, _ isForward: Bool, _ edge: PatternGraph.Edge, in scope: Scope
   ) throws(EngineError) -> () -> TrailSteps {
@@ -158,7 +157,7 @@ extension QueryCompiler {
 }
 
 extension PatternGraph.Edge {
-  /// Puts a trail into the slots of the edge's variables.
+  /// Binds the edge's variables to a trail.
   func store(_ trail: [TrailStep], isReversed: Bool, in frame: Frame) {
     if pattern.length == nil, let number = trail.first?.relationships.first {
       frame.slots[slot] = .relationship(RelationshipID(number: number))
