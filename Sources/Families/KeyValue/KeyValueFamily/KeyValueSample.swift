@@ -1,7 +1,7 @@
 import Samples
 
-/// Keys that are named after what they hold: a hash for each thing, and beside it what is asked for
-/// in an order of its own.
+/// Writes sample data as Redis keys: a hash per entity, plus sets, lists, sorted sets and streams
+/// for other access patterns.
 struct KeyValueSample: SampleWriter {
   private func quoted(_ text: String) -> String { "\"\(text)\"" }
 

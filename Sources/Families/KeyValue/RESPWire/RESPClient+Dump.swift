@@ -1,15 +1,15 @@
 import EngineAPI
 import RemoteClient
 
-/// `\dump` of a real Redis: a RESTORE for each key, of every database or every node. It is no
-/// snapshot: keys that change meanwhile are as they were at some moment.
+/// `\dump` for a real Redis server: a RESTORE for each key of every database or node. It is not a
+/// consistent snapshot, because keys can change during the scan.
 extension RESPClient {
   func dump() throws(EngineError) -> RowBatch? {
     guard !isInTransaction, !isListening else {
       throw EngineError("ERR", .usage, "ERR \\dump cannot run inside MULTI or while subscribed")
     }
     var lines = RowBatch(columnCount: 1)
-    // Connections of its own leave the session's as it is.
+    // Use separate connections, to leave the session's connection state unchanged.
     let own = try RESPClient(dialer, at: wire.place)
     try own.appendFunctions(to: &lines)
     let info = try own.wire.run(["INFO", "cluster"]).bytes.text
@@ -64,13 +64,13 @@ extension RESPClient {
       for key in keys {
         let (time, value) = (try wire.reply(), try wire.reply())
         for case .error(let text) in [time, value] { throw EngineError("ERR", .usage, text) }
-        // A key that is gone meanwhile has no value.
+        // Skip a key that was deleted during the scan.
         guard case .integer(let milliseconds) = time, milliseconds != -2,
           case .bulk(let payload) = value
         else {
           continue
         }
-        // 0 is for ever.
+        // A TTL of 0 means no expiry.
         let left = milliseconds < 0 ? 0 : max(1, milliseconds)
         lines.append(
           "RESTORE \(QuotedBytes.text(of: key)) \(left) \(QuotedBytes.text(of: payload)) REPLACE")

@@ -1,13 +1,13 @@
 import EngineAPI
 import RemoteClient
 
-/// The client's side of Redis's protocol. It follows a cluster's redirections as `redis-cli -c`
-/// does, and stays at the node that it was sent to.
+/// A RESP client. It follows cluster redirects as `redis-cli -c` does, and stays connected to the
+/// node it was redirected to.
 ///
 /// **Source:** Redis documentation, "Redis cluster specification", "Redirection and resharding".
 final class RESPClient: ProtocolClient {
   private static let redirectionCountMax = 16
-  /// A blocking command that has no answer after so long is a wait.
+  /// A blocking command with no reply after this long is reported as blocked.
   private static let blockingMilliseconds = 100
   private static let blocking: Set = [
     "blpop", "brpop", "blmove", "blmpop", "brpoplpush", "bzpopmin", "bzpopmax", "bzmpop", "xread",
@@ -24,7 +24,7 @@ final class RESPClient: ProtocolClient {
 
   let dialer: Dialer
   private(set) var wire: Wire
-  /// The other nodes of a cluster that have been asked.
+  /// Cached connections to other cluster nodes.
   private var others: [ServerAddress.Place: Wire] = [:]
   private let home: ServerAddress.Place
   private(set) var product = "Redis"
@@ -40,7 +40,7 @@ final class RESPClient: ProtocolClient {
 
   convenience init(_ dialer: Dialer) throws(EngineError) { try self.init(dialer, at: nil) }
 
-  /// - Parameter place: nil for the first host of the address that answers.
+  /// - Parameter endpoint: nil for the first reachable host of the address.
   init(_ dialer: Dialer, at place: ServerAddress.Place?) throws(EngineError) {
     self.dialer = dialer
     var info = ""
@@ -56,11 +56,12 @@ final class RESPClient: ProtocolClient {
     }) {
       product += " " + line.drop { $0 != ":" }.dropFirst()
     }
-    // Any node of a cluster will do for the next connection.
+    // Discover the cluster's primaries, so that a later connection can use any of them.
     dialer.discover((try? masters()) ?? [])
   }
 
-  /// - Returns: what the server says of itself.
+  /// Authenticates and configures a connection. Returns the `INFO server` text, or an empty string
+  /// if INFO is refused.
   private static func logIn(_ wire: Wire, _ dialer: Dialer) throws(EngineError) -> String {
     let address = dialer.address
     if let password = address.password {
@@ -73,7 +74,7 @@ final class RESPClient: ProtocolClient {
     if let name = dialer.settings.clientName { _ = try wire.run(["CLIENT", "SETNAME", name]) }
     if !["", "0"].contains(address.path) { _ = try wire.run(["SELECT", address.path]) }
     do throws(EngineError) { return try wire.run(["INFO", "server"]).bytes.text } catch {
-      // A user may be allowed less, and AUTH may be typed.
+      // INFO may be denied by an ACL, or the user may run AUTH later.
       guard !error.endsConnection else { throw error }
       return ""
     }
@@ -126,7 +127,8 @@ final class RESPClient: ProtocolClient {
         return .blocked(waitsFor: nil)
       }
       let reply = try answer(to: name)
-      // Queued commands and watched keys would stay behind.
+      // Do not follow a redirect in a transaction, which would lose the queued commands and watched
+      // keys.
       guard case .error(let text) = reply, !isInTransaction, !isWatching, name != "exec",
         let (place, isPassing) = redirection(text)
       else {
@@ -140,7 +142,7 @@ final class RESPClient: ProtocolClient {
     throw EngineError("MOVED", .conflict, "too many cluster redirects")
   }
 
-  /// The next reply that is no message.
+  /// Reads the reply to a command, queuing any pub/sub or MONITOR messages that precede it.
   private func answer(to name: String) throws(EngineError) -> Reply {
     while true {
       let reply = try wire.reply()
@@ -163,7 +165,7 @@ final class RESPClient: ProtocolClient {
     }
   }
 
-  /// Keeps track of what a command has done to the connection.
+  /// Tracks a command's effect on the connection state.
   private func note(_ name: String, _ words: [[UInt8]], _ reply: Reply) {
     if isInTransaction, ["exec", "discard", "reset"].contains(name) {
       let commands = queued
@@ -191,7 +193,7 @@ final class RESPClient: ProtocolClient {
       (isMonitoring, isListening, dialer.address.path) = (false, false, "")
       (isWatching, settings) = (false, SessionState())
     case _ where Self.subscribing.contains(name):
-      // Further channels are confirmed as messages.
+      // Confirmations for additional channels arrive as messages.
       isListening = isMonitoring || words.count > 2 || reply.elements.last != .integer(0)
     default: break
     }
@@ -228,16 +230,17 @@ final class RESPClient: ProtocolClient {
     return events
   }
 
-  // A cluster.
+  // MARK: - Cluster redirects
 
-  /// `MOVED 3999 127.0.0.1:6381`; ASK holds for one command.
+  /// Parses a redirect such as `MOVED 3999 127.0.0.1:6381`. An ASK redirect applies to one command
+  /// only.
   private func redirection(_ text: String) -> (ServerAddress.Place, isPassing: Bool)? {
     let words = text.split(separator: " ")
     guard words.count == 3, words[0] == "MOVED" || words[0] == "ASK" else { return nil }
     return place(words[2]).map { ($0, words[0] == "ASK") }
   }
 
-  /// A node without a host is on the same machine as the one that tells of it.
+  /// Parses `host:port`. An empty host means the host of the current connection.
   private func place(_ text: Substring) -> ServerAddress.Place? {
     guard var place = ServerAddress.Place(text, usualPort: home.port) else { return nil }
     if place.host.isEmpty { place.host = wire.place.host }
@@ -247,7 +250,7 @@ final class RESPClient: ProtocolClient {
   func go(to place: ServerAddress.Place) throws(EngineError) {
     guard place != wire.place else { return }
     var next = others.removeValue(forKey: place)
-    // One that has been idle may have ended.
+    // A cached idle connection may have been closed by the server.
     if (try? next?.hasInput()) != false {
       do throws(EngineError) {
         next = try dialer.dial(place) { (wire) throws(EngineError) in
@@ -262,8 +265,8 @@ final class RESPClient: ProtocolClient {
     wire = next ?? wire
   }
 
-  /// The nodes that have slots.
-  /// - Throws: where the server is no cluster.
+  /// The primaries that own slots.
+  /// - Throws: if the server is not in cluster mode.
   func masters() throws(EngineError) -> [ServerAddress.Place] {
     try wire.run(["CLUSTER", "NODES"]).bytes.text.split(separator: "\n").compactMap { line in
       let words = line.split(separator: " ")
@@ -273,7 +276,7 @@ final class RESPClient: ProtocolClient {
 }
 
 extension Reply {
-  /// An error as engines throw it; other replies as they are.
+  /// The reply as a result, with an error reply converted to an `EngineError`.
   fileprivate var outcome: Result<Outcome, EngineError> {
     guard case .error(let text) = self else { return .success(.reply(self)) }
     return .failure(EngineError(String(text.prefix { $0 != " " }), .usage, text))
@@ -287,8 +290,8 @@ extension Wire {
     try send(bytes)
   }
 
-  /// Sends a command of Redis and reads its reply.
-  /// - Throws: a reply that is an error.
+  /// Sends a Redis command and reads its reply.
+  /// - Throws: if the reply is an error.
   func run(_ words: [String]) throws(EngineError) -> Reply {
     try send(command: words.map { Array($0.utf8) })
     let reply = try reply()

@@ -6,7 +6,7 @@ import Workbench
 ///
 /// **Source:** Redis documentation, "Redis serialization protocol specification".
 final class RESPHandler: ProtocolHandler {
-  /// As in Redis, for a line that is no array.
+  /// The maximum size of an inline command, as in Redis.
   private static let lineSizeMax = 64 << 10
   private static let loginSizeMax = 4 << 10
 
@@ -15,7 +15,7 @@ final class RESPHandler: ProtocolHandler {
   private var request = RESPRequest()
   private var isQuitting = false
   private var pipeline = PipelineResults()
-  /// Made once: a closure for each request would cost an allocation.
+  /// Created once, to avoid allocating a closure per request.
   private lazy var takeAnswer: (ClientSession.Answer) -> Void = { [unowned self] in take($0) }
 
   init(_ connection: Connection) { self.connection = connection }
@@ -40,8 +40,8 @@ final class RESPHandler: ProtocolHandler {
     }
   }
 
-  /// Runs the leading commands that the engine can take in one call.
-  /// - Returns: their size; nil if there are none.
+  /// Runs the leading commands that the engine can execute in one batch.
+  /// - Returns: their size in bytes, or nil if there are none.
   private func runPipeline(_ input: Span<UInt8>, in session: ClientSession) -> Int? {
     session.run(pipeline: input, into: &pipeline)
     guard let count = pipeline.statements.last?.end else { return nil }
@@ -51,7 +51,7 @@ final class RESPHandler: ProtocolHandler {
     return count
   }
 
-  /// How long the first request is; nil if it is not whole.
+  /// The length of the first request, or nil if it is incomplete.
   private func extent(of input: Span<UInt8>, in session: ClientSession) throws(EngineError) -> Int?
   {
     if input[0] == UInt8(ascii: "*") { return try request.extent(in: input) }
@@ -124,7 +124,8 @@ final class RESPHandler: ProtocolHandler {
     RESPWriter.write(reply, to: &connection.output)
   }
 
-  /// A page that a browser shows can send requests of HTTP here, whose lines must not run.
+  /// Detects an HTTP request sent by a web page (cross-protocol scripting), whose lines must not
+  /// run as commands.
   private static func isFromBrowser(_ statement: Span<UInt8>) -> Bool {
     guard statement.count > 5, statement[0] != UInt8(ascii: "*") else { return false }
     let beginning = statement.extracting(0..<5).withUnsafeBufferPointer {
@@ -133,10 +134,10 @@ final class RESPHandler: ProtocolHandler {
     return beginning == "POST " || beginning.lowercased() == "host:"
   }
 
-  /// `QUIT` in either form.
+  /// Whether a request is `QUIT`, inline or as a RESP array.
   private static func isQuit(_ statement: Span<UInt8>) -> Bool {
     guard statement.count < 24, statement.count > 3 else { return false }
-    // An array of more than one word is not.
+    // An array of more than one word cannot be `QUIT`.
     if statement[0] == UInt8(ascii: "*"), statement[1] != UInt8(ascii: "1") { return false }
     let words = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
       .split(whereSeparator: \.isWhitespace)

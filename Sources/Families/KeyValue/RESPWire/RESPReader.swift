@@ -1,7 +1,7 @@
 import EngineAPI
 import RemoteClient
 
-/// Replies as a server sends them, in either version: what ``RESPWriter`` writes.
+/// Parses RESP2 and RESP3 replies. The inverse of ``RESPWriter``.
 extension Wire {
   private static let replyDepthMax = 64
 
@@ -29,7 +29,7 @@ extension Wire {
     case (">", let count?): return .push(try replies(count, 1, depth))
     case ("%", let count?): return .map(try replies(count, 2, depth))
     case ("|", let count?):
-      // Attributes stand before the reply that they tell of.
+      // Skip the attributes that precede a reply.
       _ = try replies(count, 2, depth)
       return try reply(depth: depth + 1)
     default: throw .unreadableAnswer("\(place) is no Redis server")

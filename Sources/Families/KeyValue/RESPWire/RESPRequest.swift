@@ -1,24 +1,24 @@
 import EngineAPI
 
-/// Finds the end of a request that is an array of texts. It goes on where it stopped, so that one
-/// that comes in many pieces is looked at once.
+/// Finds the end of a RESP array request. It resumes where it stopped, so a request that arrives in
+/// pieces is scanned only once.
 struct RESPRequest {
-  /// As in Redis: of a line that holds a number, the words of a request, and one of them.
+  /// Redis's limits on a header line, the argument count and the argument size.
   private static let lineSizeMax = 64 << 10
   private static let wordCountMax = 1 << 20
   private static let wordSizeMax = 512 << 20
 
   private var offset = 0
-  /// Nil until the array's head has been read.
+  /// The number of arguments still to read, or nil until the array header has been read.
   private var wordsLeft: Int?
-  /// It has no words, which Redis passes over.
+  /// Whether the request is an empty array, which Redis ignores.
   private(set) var isEmpty = false
 
   /// Whether a part of the request has been read.
   var isStarted: Bool { wordsLeft != nil }
 
-  /// - Parameter input: what was there before, with more behind it.
-  /// - Returns: the request's size; nil if it is not whole.
+  /// - Parameter input: the previous input, with any new bytes appended.
+  /// - Returns: the request's size, or nil if it is incomplete.
   mutating func extent(in input: Span<UInt8>) throws(EngineError) -> Int? {
     if wordsLeft == nil {
       guard let count = try number(in: input, "mbulk count", "multibulk", Self.wordCountMax) else {
@@ -59,8 +59,8 @@ struct RESPRequest {
     return words
   }
 
-  /// Reads a line that is a letter and a number.
-  /// - Returns: nil if the line is not whole.
+  /// Parses a header line: a type byte followed by a number.
+  /// - Returns: nil if the line is incomplete.
   @inline(__always)
   private mutating func number(
     in input: Span<UInt8>, _ line: StaticString, _ name: StaticString, _ largest: Int

@@ -46,7 +46,8 @@ extension ConnectionSettings {
 }
 
 extension CatalogQuery {
-  /// Keys are completed by their types.
+  /// The command that creates a placeholder key of each type, since completion filters keys by
+  /// type.
   fileprivate static let all = [
     ("string", "SET", "0"), ("list", "LPUSH", "0"), ("set", "SADD", "0"), ("hash", "HSET", "_ 0"),
     ("zset", "ZADD", "0 0"), ("stream", "XADD", "* _ 0"),

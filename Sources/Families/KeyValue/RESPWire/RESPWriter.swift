@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Replies as bytes. Which of the forms a reply has was decided by the session's protocol.
+/// Serializes replies. The session has already chosen their RESP2 or RESP3 types.
 enum RESPWriter {
   /// A bulk string up to this size is appended in one piece, with its header.
   private static let smallSizeBytesMax = 256
@@ -52,7 +52,7 @@ enum RESPWriter {
     text.withUTF8 { text in
       output.append(atMost: text.count + 3) { line in
         line.put(UInt8(ascii: type))
-        // A line end within would begin another reply.
+        // Replace CR and LF, which would start another reply.
         for byte in text { line.put(byte == 0x0A || byte == 0x0D ? 0x20 : byte) }
         line.putLineEnd()
       }

@@ -2,24 +2,26 @@ import EngineAPI
 import QueueEngine
 import Workbench
 
-/// One channel of a connection: a session of its own, and the message that is coming in.
+/// An AMQP channel: its engine session and the message being received.
 final class AMQPChannel {
-  /// A message whose parts come in frames of their own.
+  /// A published message being assembled from its frames.
   struct Publication {
     var request: QueueRequest
     /// Nil until the content header has arrived.
     var bodySizeBytes: Int?
   }
 
-  /// Messages after which the broker is told that they were read: it holds back what is piled up.
+  /// The number of deliveries after which the broker is notified that they were sent. It pauses
+  /// delivery while too many are outstanding.
   private static let sentCountMax = 1000
 
   let number: Int
   let session: ClientSession
   private unowned let dialogue: AMQPHandler
-  /// What is being published.
+  /// The message currently being received from the publisher.
   var publication: Publication?
-  /// Closed by the broker; the client has not agreed yet, and nothing that it says counts.
+  /// Whether the broker has closed the channel and awaits `close-ok`. Other methods are ignored
+  /// until then.
   var isClosing = false
   private var isConfirming = false
   private var publicationCount = 0
@@ -29,7 +31,7 @@ final class AMQPChannel {
     (self.number, self.session, self.dialogue) = (number, session, dialogue)
   }
 
-  // What clients say.
+  // MARK: - Client methods
 
   func run(_ request: QueueRequest) {
     let method = request.method
@@ -57,7 +59,7 @@ final class AMQPChannel {
     session.run(request) { [unowned self] answer in
       switch answer {
       case .success(.records(let records)) where isConfirming:
-        // What comes back does so before its confirm.
+        // A `basic.return` must be sent before the message's confirm.
         if isMandatory { session.takePushes() }
         let isTaken = records.first?[field: "confirm"] == .text("ack")
         dialogue.sendBasic(isTaken ? 80 : 120, on: number) { writer in
@@ -65,7 +67,8 @@ final class AMQPChannel {
           writer.number(0, 1)
         }
       case .success where isConfirming:
-        // `\undo` has taken back `confirm.select`; the client would wait forever for its confirm.
+        // `\undo` has rolled back `confirm.select`, so the client would wait forever for its
+        // confirm.
         let text = "PRECONDITION_FAILED - the channel is no longer in confirm mode"
         dialogue.close(self, code: 406, text: text, 60, 40)
       case .success: break
@@ -100,7 +103,7 @@ final class AMQPChannel {
     dialogue.send(writer, on: number)
   }
 
-  // What the broker says unasked.
+  // MARK: - Server-initiated methods
 
   func take(_ record: Record) {
     if case .text(let tag)? = record[field: "deliver"] {

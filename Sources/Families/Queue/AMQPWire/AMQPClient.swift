@@ -2,15 +2,15 @@ import EngineAPI
 import QueueEngine
 import RemoteClient
 
-/// The client's side of AMQP 0-9-1: one channel, which the next command opens anew when the broker
-/// has closed it.
+/// An AMQP 0-9-1 client. It uses one channel, which the next command reopens if the broker has
+/// closed it.
 ///
-/// A method that has no answer is followed by one that has. So what the broker refuses is told at
-/// the statement that caused it. Confirm mode, transaction mode and prefetch limits are restored on
-/// the next channel.
+/// Each asynchronous method is followed by a synchronous one, so a broker error is reported at the
+/// statement that caused it. Confirm mode, transaction mode and prefetch limits are restored on the
+/// reopened channel.
 final class AMQPClient: ProtocolClient {
   private static let channel = 1
-  /// For questions whose "no" closes the channel that they are asked on.
+  /// A separate channel for existence checks, because a failed check closes its channel.
   private static let askingChannel = 2
 
   private let dialer: Dialer
@@ -24,14 +24,14 @@ final class AMQPClient: ProtocolClient {
   /// Why the broker returned a message during the current request.
   private var returned: EngineError?
 
-  /// What goes with the channel.
+  /// State that is lost when the channel closes.
   private struct ChannelState {
     var isConfirming = false
     var isTransactional = false
     var hasUncommittedWork = false
-    /// Tags of the deliveries that are not settled, in order.
+    /// The delivery tags of unacknowledged messages, in order.
     var held: [UInt64] = []
-    /// By their tags: whether what they get is settled when it is sent.
+    /// For each consumer tag, whether the consumer uses automatic acknowledgment.
     var consumers: [String: Bool] = [:]
   }
 
@@ -114,7 +114,7 @@ final class AMQPClient: ProtocolClient {
     if channel == Self.channel { state = ChannelState() }
   }
 
-  // Commands.
+  // MARK: - Commands
 
   private func exists(_ name: String, isQueue: Bool) throws(EngineError) -> Bool {
     let request = QueueRequest(
@@ -125,7 +125,7 @@ final class AMQPClient: ProtocolClient {
       return true
     } catch {
       guard error.scope == .channel else { throw error }
-      // A queue that is another connection's own is there.
+      // RESOURCE_LOCKED means that the queue exists but is exclusive to another connection.
       return error.code == "405"
     }
   }
@@ -144,7 +144,8 @@ final class AMQPClient: ProtocolClient {
     return .tag(state.isTransactional ? "waits for tx.commit" : "sent", notices: [])
   }
 
-  /// Our own broker says where a message has gone; by the protocol it is only sent.
+  /// Replaces the routing outcome that Loupe's broker reports with `sent`, since AMQP does not
+  /// report routing.
   static func withoutRoute(_ line: String) -> String {
     ["to ", "dropped: ", "refused: ", "held back"].contains(where: line.hasPrefix) ? "sent" : line
   }
@@ -157,7 +158,7 @@ final class AMQPClient: ProtocolClient {
     return .records([Record(fields)])
   }
 
-  /// Without a tag, the message that has been held the longest is meant.
+  /// Acknowledges or rejects a delivery. Without a tag, it uses the oldest unacknowledged message.
   private func settle(_ request: QueueRequest) throws(EngineError) -> Outcome {
     guard let tag = request.deliveryTag ?? state.held.first else {
       throw EngineError("usage", .usage, "this channel has no unacknowledged message")
@@ -175,7 +176,7 @@ final class AMQPClient: ProtocolClient {
     return .tag("\(counted(settled.count, "message")) \(fate)", notices: [])
   }
 
-  // Methods.
+  // MARK: - AMQP methods
 
   /// Sends a method, and first opens the channel if necessary.
   private func send(_ method: AMQPWriter, on channel: Int = AMQPClient.channel) throws(EngineError)
@@ -223,9 +224,9 @@ final class AMQPClient: ProtocolClient {
     }
   }
 
-  /// Reads a method, and does what the broker says unasked.
-  /// - Returns: nil for such a one.
-  /// - Throws: why the broker closes a channel or the connection.
+  /// Reads one method, and handles it if it is server-initiated.
+  /// - Returns: nil for a server-initiated method.
+  /// - Throws: the broker's error if it closes the channel or the connection.
   private func read() throws(EngineError) -> AMQPFrames.Method? {
     var method = try frames.read()
     var fields: [Value.Field]
@@ -268,7 +269,8 @@ final class AMQPClient: ProtocolClient {
     return nil
   }
 
-  /// A message with what its method says, in the order that the family's own records have.
+  /// Reads a delivered message and its method's fields, in the field order of the queue engine's
+  /// records.
   private func delivery(_ method: inout AMQPFrames.Method, _ more: String, isSettled: Bool)
     throws(EngineError) -> [Value.Field]
   {

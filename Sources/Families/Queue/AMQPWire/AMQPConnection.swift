@@ -1,7 +1,7 @@
 import EngineAPI
 import Workbench
 
-/// A client's connection at the broker, from `connection.open` to its end.
+/// A client's connection at the broker, from `connection.open` until it closes.
 ///
 /// The broker keeps the user, the virtual host and the exclusive queues for as long as ``session``
 /// is open, whatever happens to channels. If the broker loses the connection (an administrator

@@ -2,12 +2,12 @@ import EngineAPI
 import QueueEngine
 import RemoteClient
 
-/// A connection to a broker, a method at a time. It asks for no heartbeats: nothing would send them
-/// while a person thinks.
+/// A client connection to a broker that sends and reads one method at a time. It disables
+/// heartbeats, because nothing would send them while the prompt is idle.
 ///
 /// **Source:** AMQP 0-9-1 specification, 2.2.4 and 4.2.3.
 struct AMQPFrames {
-  /// A method of the broker.
+  /// A method frame received from the broker.
   struct Method {
     var channel: Int
     var classID: Int
@@ -20,7 +20,7 @@ struct AMQPFrames {
       }
     }
 
-    /// What a `close` says.
+    /// The error carried by a `connection.close` or `channel.close`.
     mutating func refusal(_ scope: EngineError.Scope) throws(EngineError) -> EngineError {
       let said = Record(try fields("code:2 text"))
       var error = EngineError("\(said.number("code"))", .usage, said.text("text"))
@@ -35,7 +35,7 @@ struct AMQPFrames {
   private var frameSize = AMQPHandler.frameSizeMax
   private(set) var product = "a broker of AMQP"
 
-  /// Logs in.
+  /// Performs the connection handshake and authenticates.
   init(_ wire: Wire, _ dialer: Dialer) throws(EngineError) {
     self.wire = wire
     let address = dialer.address
@@ -75,7 +75,7 @@ struct AMQPFrames {
     _ = try expect(41)
   }
 
-  /// The next method, which has to be one of the connection.
+  /// Reads the next method, which must be the given method of the `connection` class.
   private func expect(_ methodID: Int) throws(EngineError) -> Method {
     var method = try read()
     if (method.classID, method.methodID) == (10, 50) {
@@ -92,7 +92,7 @@ struct AMQPFrames {
     try wire.send(writer.bytes)
   }
 
-  /// The header and the body of a message.
+  /// Sends a message's content header and body frames.
   func send(properties: MessageProperties, body: [UInt8], on channel: Int) throws(EngineError) {
     var writer = AMQPWriter()
     writer.content(properties, body, frameSize: frameSize, on: channel)
@@ -119,7 +119,7 @@ struct AMQPFrames {
     return method
   }
 
-  /// The message behind a method.
+  /// Reads the content header and body that follow a method.
   func readMessage() throws(EngineError) -> (body: Value, properties: Value) {
     var (_, header) = try frame(.header)
     guard (try? header.number(4)) != nil, let size = try? header.number(8),

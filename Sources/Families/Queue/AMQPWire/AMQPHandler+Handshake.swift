@@ -61,7 +61,8 @@ extension AMQPHandler {
       let user = try connection.client.selectData(forUser: name, password: password)
       candidate.credentials = (user, password)
       let session = try connection.client.session().session
-      // An engine that cannot tell yet returns nil. `connection.open` checks the password again.
+      // An engine that cannot verify the password yet returns nil. `connection.open` checks it
+      // again.
       let result = try session.peek(words: LoginCheck.words(user: user, password: password))
       if case .value(.boolean(false))? = result {
         guard candidate.supports("authentication_failure_close") else { return connection.end() }

@@ -26,12 +26,12 @@ final class AMQPHandler: ProtocolHandler {
   var frameSize = AMQPHandler.frameSizeMax
   var channelLimit = AMQPHandler.channelCountMax
   var heartbeat: AMQPHeartbeat?
-  /// Keeps its buffer from one frame to the next.
+  /// Reused across frames to keep its buffer.
   private var spareReader: AMQPReader?
 
   init(_ connection: Connection) { self.connection = connection }
 
-  // Frames in.
+  // MARK: - Incoming frames
 
   func receive(_ input: Span<UInt8>) -> Int {
     guard isGreeted else { return greet(input) }
@@ -183,7 +183,7 @@ final class AMQPHandler: ProtocolHandler {
     channel.publish(publication.request)
   }
 
-  // Errors.
+  // MARK: - Errors
 
   /// Closes the connection because a frame is out of order.
   private func refuseFrame(on channel: AMQPChannel) {
@@ -224,7 +224,7 @@ final class AMQPHandler: ProtocolHandler {
     connection.end()
   }
 
-  // Frames out.
+  // MARK: - Outgoing frames
 
   func take(_ push: Push, for session: ClientSession) {
     guard case .record(let record) = push, let opened else { return }

@@ -6,7 +6,7 @@
 ///
 /// **Source:** AMQP 0-9-1, 4.2.7; RabbitMQ 3.10, rabbit_heartbeat.
 struct AMQPHeartbeat {
-  /// Two timeouts.
+  /// Four silent intervals, which equal two heartbeat timeouts.
   private static let silentIntervalCountMax = 4
 
   let intervalMilliseconds: Int64

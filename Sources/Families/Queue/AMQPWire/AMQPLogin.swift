@@ -6,7 +6,7 @@ struct AMQPLogin {
 
   let program: String
   let mechanism: String
-  /// Nil for an unknown mechanism or a malformed response.
+  /// The user and password, or nil for an unknown mechanism or a malformed response.
   var credentials: (user: String, password: String)?
   private var capabilities: FieldTable = []
 

@@ -1,11 +1,11 @@
 import EngineAPI
 import QueueEngine
 
-/// Reads what frames of AMQP 0-9-1 hold.
+/// Decodes the fields of AMQP 0-9-1 frames.
 ///
 /// **Source:** AMQP 0-9-1 specification, 4.2; RabbitMQ's errata for the types of field values.
 struct AMQPReader {
-  /// How deep tables may be nested.
+  /// The maximum nesting depth of field tables.
   private static let depthMax = 64
 
   /// The reply code and text with which the server closes the connection.
@@ -37,14 +37,14 @@ struct AMQPReader {
     return bytes[range]
   }
 
-  /// An unsigned number, most significant byte first.
+  /// Reads a big-endian unsigned integer.
   mutating func number(_ sizeBytes: Int) throws(Fault) -> Int {
     var value: UInt64 = 0
     for index in try skip(sizeBytes) { value = value << 8 | UInt64(bytes[index]) }
     return Int(truncatingIfNeeded: value)
   }
 
-  /// Bits that share a byte, the first one lowest.
+  /// Reads a byte of packed bit fields. The first field is the lowest bit.
   mutating func bits() throws(Fault) -> UInt8 { UInt8(try number(1)) }
 
   mutating func shortText() throws(Fault) -> String {
@@ -98,7 +98,8 @@ struct AMQPReader {
     }
   }
 
-  /// Fields as a line tells them: `name` is a short text, `name:4` a number, `name?` a bit.
+  /// Reads the fields listed in `line`: `name` is a short string, `name:4` a 4-byte integer, and
+  /// `name?` a bit.
   mutating func fields(_ line: String) throws(Fault) -> [Value.Field] {
     var fields: [Value.Field] = []
     for field in line.split(separator: " ") {

@@ -1,11 +1,11 @@
 import EngineAPI
 import QueueEngine
 
-/// Writes what frames of AMQP 0-9-1 hold.
+/// Encodes AMQP 0-9-1 frames and their fields.
 struct AMQPWriter {
   private(set) var bytes: [UInt8] = []
 
-  /// A method's class and number.
+  /// Starts a method payload with its class ID and method ID.
   init(_ classID: Int, _ methodID: Int) {
     number(classID, 2)
     number(methodID, 2)
@@ -34,7 +34,7 @@ struct AMQPWriter {
     }
   }
 
-  /// Writes something with its size in the four bytes before it.
+  /// Writes a value with a 4-byte length prefix.
   private mutating func sized(_ write: (inout AMQPWriter) -> Void) {
     let start = bytes.count
     number(0, 4)
@@ -69,7 +69,7 @@ struct AMQPWriter {
     }
   }
 
-  /// A longer text, such as an error message, is truncated to 255 bytes.
+  /// Writes a short string. Longer text, such as an error message, is truncated to 255 bytes.
   mutating func short(_ text: String) {
     bytes.append(0)
     let start = bytes.count

@@ -4,9 +4,9 @@ import Server
 import Workbench
 
 extension Client {
-  /// Selects the data that a user name stands for: `guest@test-17` logs in to the copy `test-17`,
-  /// unless the broker has a user of that name and password.
-  /// - Returns: the name that the broker knows.
+  /// Selects the dataset for a user name: `guest@test-17` logs in to the copy `test-17`, unless the
+  /// broker has a user with that name and password.
+  /// - Returns: the user name to pass to the broker.
   func selectData(forUser user: String, password: String) throws(EngineError) -> String {
     try useCopy(named: nil)
     let login = Login(user)

@@ -15,7 +15,7 @@ public let managementService = AuxiliaryService(
 
 /// Passes the HTTP requests of one connection to the broker, which checks the credentials.
 final class ManagementApplication: HTTPApplication {
-  /// The copies of the data whose session is marked as remote; nil stands for the data itself.
+  /// The data copies whose session is marked as remote; nil denotes the original data.
   private var markedCopies: Set<String?> = []
 
   func respond(

@@ -8,7 +8,7 @@ extension QueueRequest {
       ($0.layout.classID << 16 | $0.layout.methodID, $0)
     })
 
-  /// Decodes the fields that follow a method's numbers.
+  /// Decodes the fields that follow a method's class ID and method ID.
   /// - Returns: nil for an unknown method.
   init?(_ classID: Int, _ methodID: Int, _ reader: inout AMQPReader) throws(AMQPReader.Fault) {
     let isRecoverAsync = (classID, methodID) == (60, 100)

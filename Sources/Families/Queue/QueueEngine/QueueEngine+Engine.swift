@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// What the host asks between commands.
+/// The calls that the host makes between commands.
 extension QueueEngine {
   func advance() throws(EngineError) {
     defer { broker.cluster?.didAdvance?() }

@@ -1,15 +1,15 @@
 import EngineAPI
 import Storage
 
-/// RabbitMQ's broker: commands of sessions, the time, and the disk act on a ``Broker``.
+/// The RabbitMQ engine. It drives a ``Broker`` with session commands, timers and disk events.
 ///
-///     session ─► execute ─► command ─► Broker ─► errands ─► journal ─► answer
+///     session ─► execute ─► command ─► Broker ─► dead-lettering ─► journal ─► reply
 ///                                         └────► events (deliveries, returns, cancellations)
 final class QueueEngine: Engine {
   let environment: Environment
   private(set) var broker: Broker
   private(set) var recoveryReport: RecoverySnapshot
-  /// Why the last checkpoint was not written; nil if it was.
+  /// The error of the last checkpoint, or nil if it succeeded.
   private(set) var checkpointFailure: StorageError?
 
   init(_ environment: Environment) throws(EngineError) {
@@ -17,7 +17,7 @@ final class QueueEngine: Engine {
     (broker, recoveryReport) = try Broker.opened(environment)
   }
 
-  /// A restart has discarded publishes whose confirms were waiting for a group sync.
+  /// Whether a restart discarded publishes whose confirms were waiting for a group sync.
   var hasLostConfirms = false
 
   var events: EventQueue {
@@ -31,7 +31,7 @@ final class QueueEngine: Engine {
   }
 
   /// Runs one command.
-  /// - Parameter attachment: what stands behind its line: a file.
+  /// - Parameter attachment: the contents of a file attached to the command.
   func execute(_ words: [[UInt8]], attachment: [UInt8], for session: QueueSession)
     throws(EngineError) -> Outcome
   {
@@ -87,15 +87,15 @@ final class QueueEngine: Engine {
     }
   }
 
-  /// An error of the broker closes the channel or the connection, as the protocol has it. What the
-  /// command did before stays.
+  /// Closes the channel or the connection after a broker error, as AMQP requires. The command's
+  /// earlier effects are not rolled back.
   private func handle(_ error: EngineError, _ session: QueueSession) throws(EngineError) {
     if error.category == .device || error.category == .corruption { return restart() }
     (session.lastTrace, session.lastRefusal) = (nil, nil)
-    // Where nobody may log in there is nothing to close.
+    // If the session cannot log in, it has no channel to close.
     if let channel = try? broker.channel(of: session.name) {
       session.lastRefusal = RefusalSnapshot(error, channel)
-      // Nobody is logged in here any more than before.
+      // A connection without a user is closed entirely, so that it stays unauthenticated.
       let isNobodys = channel.connection.user.name.isEmpty
       switch isNobodys ? .connection : error.scope {
       case .channel: try broker.close(channel)
@@ -107,13 +107,13 @@ final class QueueEngine: Engine {
     try commit()
   }
 
-  /// Ends the record of what was done.
+  /// Commits the command's journal record, and writes a checkpoint if one is due.
   func commit() throws(EngineError) {
     do throws(StorageError) {
       try broker.wal.commit(at: broker.now)
     } catch { throw error.engineError }
     if let log = broker.wal.log, log.isCheckpointDue {
-      // What was done is in the journal already: a checkpoint that fails is no failure of it.
+      // The command is already in the journal, so a failed checkpoint does not fail it.
       do throws(StorageError) {
         try broker.writeCheckpoint()
         checkpointFailure = nil
@@ -124,9 +124,8 @@ final class QueueEngine: Engine {
     }
   }
 
-  /// The disk has refused something, so nobody knows what it holds. The broker goes down and comes
-  /// up again over what is there, as RabbitMQ's node does: connections and transient messages are
-  /// gone.
+  /// Restarts the broker after a disk error, which leaves the disk's contents unknown. As in
+  /// RabbitMQ, the broker recovers from disk, and connections and transient messages are lost.
   func restart() {
     if let cluster = broker.cluster {
       cluster.output.hasFailed = true
@@ -134,7 +133,7 @@ final class QueueEngine: Engine {
     }
     if broker.wal.owesSync { hasLostConfirms = true }
     do throws(StorageError) { try broker.wal.log?.rollBackAfterError() } catch {
-      // Reading it tells more.
+      // Ignore the error: the recovery below reads the actual state of the disk.
     }
     var events = broker.events
     let sessions = broker.sessions
@@ -148,7 +147,7 @@ final class QueueEngine: Engine {
     do throws(EngineError) {
       (broker, recoveryReport) = try Broker.opened(environment)
     } catch {
-      // As long as the disk can't be read, every command fails where it wants to write.
+      // While the disk is unreadable, every command that writes fails.
     }
     (broker.events, broker.sessions) = (events, sessions)
     broker.changeCount += 1

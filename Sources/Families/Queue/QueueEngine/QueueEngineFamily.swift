@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// RabbitMQ 3.10 in one process: the `queue` family.
+/// The `queue` family: an in-process RabbitMQ 3.10 broker.
 public let queueEngineFamily = Family(
   queueNames, system: "RabbitMQ 3.10",
   summary: "exchanges and queues with acknowledgements",

@@ -9,7 +9,7 @@ enum QueueManual {
 
   private static let written = Manual(markdown: EmbeddedText.files).pages
 
-  /// What may follow a command's name, made from its definition.
+  /// A command's argument syntax, generated from its definition.
   static func syntax(of command: Command) -> String {
     var parts = command.words.enumerated().map { index, word in
       let name = word.rawValue.uppercased()
@@ -28,7 +28,7 @@ enum QueueManual {
 
   static func unknown(_ name: String) -> EngineError {
     let names = CommandTable.commands.map(\.name)
-    // Many know a method by its second part.
+    // Users often type a method name without its class prefix.
     let short = ["queue.", "basic.", "exchange."].map { $0 + name.lowercased() }
       .first(where: names.contains)
     return EngineError(

@@ -1,14 +1,14 @@
 import EngineAPI
 import Storage
 
-/// A snapshot: all keys at one LSN of the log, in a file of ``CheckpointFormat``.
+/// A snapshot of all keys at one LSN, stored in ``CheckpointFormat``.
 ///
-/// Integers are varints. The first body holds the number of keys of each database, so that their
-/// tables are made large enough: keys come in the order of their hashes, and would crowd one corner
-/// of a table that is still to grow; behind them stand the texts of function libraries. The other
-/// bodies hold, for each key: database, flags (1: expires), expiry (signed, if it does), key, value
-/// (``ValueCodec``). A key does not cross the end of a chunk. In format 1 no table has its seed,
-/// before format 3 there are no libraries, and before format 4 no hash field has a TTL.
+/// Integers are varints. The first chunk holds the key count of each database, followed by the
+/// source of each function library. The counts presize the tables: keys are stored in hash order
+/// and would cluster in one region of a table that was still growing. The other chunks hold, for
+/// each key: database, flags (1: has an expiry), expiry (signed, if present), key, value
+/// (``ValueCodec``). A key never spans two chunks. Hash table seeds were added in format 2,
+/// libraries in format 3, and hash field TTLs in format 4.
 enum SnapshotFile {
   static let format = CheckpointFormat(name: "snapshot", magic: "LOUPEKV4", readingFrom: 1)
   private static let expiresFlag: UInt8 = 1
@@ -64,7 +64,8 @@ enum SnapshotFile {
     }
   }
 
-  /// - Returns: where a count could not be read or can't be; nil if all could.
+  /// Loads the key counts and function libraries. Returns the offset of invalid data, or nil on
+  /// success.
   private static func loadCounts(_ body: Word, into keyspace: Keyspace, size: Int) -> Int? {
     var offset = 0
     for index in 0..<Keyspace.databaseCount {
@@ -84,7 +85,7 @@ enum SnapshotFile {
     return nil
   }
 
-  /// - Returns: where a key could not be read; nil if all could.
+  /// - Returns: the offset of the first invalid key, or nil on success.
   private static func loadChunk(_ body: Word, into keyspace: Keyspace) -> Int? {
     var offset = 0
     while offset < body.count {

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// A hash: the count of its fields as varint, then for each its name and its value (size, bytes).
-/// In an ``ExpiringHash``, each value is followed by its expiration time as a varint, or 0.
+/// Hash encoding: the field count as a varint, then each field's name and value (size, bytes). In
+/// an ``ExpiringHash``, each value is followed by its expiration time as a varint, or 0.
 extension ValueCodec {
   func encodePackedHash(_ entry: Entry, into output: inout [UInt8]) {
     let pack = Listpack(payload: entry.payload)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A list: the count of its elements as varint, then each element (size, bytes).
+/// List encoding: the element count as a varint, then each element (size, bytes).
 extension ValueCodec {
   func encodeList(_ entry: Entry, into output: inout [UInt8]) {
     let list = QuickList(payload: entry.payload)
@@ -26,7 +26,7 @@ extension ValueCodec {
     return Decoded(kind: .quickList, payload: list.payload)
   }
 
-  /// How many elements follow: at least one, and no more than there are bytes.
+  /// Reads an element count, which must be between 1 and the number of remaining bytes.
   static func count(_ bytes: Word, at offset: inout Int) -> Int? {
     guard let count = Varint.read(bytes, at: &offset), count > 0,
       count <= UInt64(bytes.count - offset)

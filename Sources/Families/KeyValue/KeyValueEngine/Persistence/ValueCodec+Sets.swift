@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// A set: the count of its members as varint, then each: a signed varint in an integer set,
-/// ascending; size and bytes in a table.
+/// Set encoding: the member count as a varint, then the members. An intset stores signed varints in
+/// ascending order; a hash table stores size and bytes.
 extension ValueCodec {
   func encodeIntegerSet(_ entry: Entry, into output: inout [UInt8]) {
     let integers = IntegerSet(payload: entry.payload)
@@ -45,7 +45,7 @@ extension ValueCodec {
     return Decoded(kind: .tableSet, payload: value.payload)
   }
 
-  /// A seed for a table, drawn from its first element: two tables should not have the same one.
+  /// Derives a table's seed from its first element, so that different tables get different seeds.
   func tableSeed(_ bytes: Word, _ offset: Int) -> UInt64 {
     var offset = offset
     guard let first = Self.word(bytes, at: &offset) else { return hashSeed }

@@ -1,12 +1,13 @@
 import EngineAPI
 
-/// Streams as bytes. Numbers are varints, IDs two of them, names and images sized byte strings:
+/// Stream encoding. Numbers are varints, an ID is two varints, and names and node images are
+/// length-prefixed byte strings:
 ///
 /// | field | |
 /// | --- | --- |
 /// | first ID, last ID, highest deleted ID | |
 /// | entries added | |
-/// | node count, then images | each node as it lies in memory, see ``StreamNode`` |
+/// | node count, then images | each node's in-memory bytes, see ``StreamNode`` |
 /// | group count, then groups | name, last ID, entries read + 1 (0: unknown), consumers, pending entries |
 /// | … consumer count, then each | name, time seen |
 /// | … pending count, then each | ID, delivery time, delivery count, number of its consumer |
@@ -19,7 +20,7 @@ extension ValueCodec {
     for index in 0..<stream.nodes.count {
       Self.append(stream.node(index).image, to: &output)
       let image = output.count - stream.node(index).image.count
-      // How much room a node has is no part of its value.
+      // Zero the node's capacity, which is not part of the value.
       for offset in StreamNode.capacityOffsets { output[image + offset] = 0 }
     }
     Varint.append(UInt64(stream.groups.count), to: &output)

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Values as bytes: in snapshots and in what DUMP answers.
+/// Serializes values for snapshots and DUMP replies.
 ///
-/// A value is one byte for its kind (``Entry/Kind``'s raw value) and then:
+/// A value is one kind byte (``Entry/Kind``'s raw value) followed by:
 ///
 /// | kind | bytes |
 /// | --- | --- |
@@ -10,9 +10,9 @@ import EngineAPI
 /// | string | size as varint, bytes |
 /// | collections | see each type's codec |
 ///
-/// For sets and hashes that are tables the first byte has its highest bit set, and the seed of the
-/// table (8 bytes, little-endian) follows it: what is drawn from them at random depends on it.
-/// Values that were written without one get a seed from their first element.
+/// For table-encoded sets and hashes, the kind byte has its high bit set and is followed by the
+/// table's seed (8 bytes, little-endian), because random selection depends on the seed. Values
+/// written without a seed derive one from their first element.
 struct ValueCodec {
   static let seededFlag: UInt8 = 0x80
   private static let tableKinds: [Entry.Kind] = [.tableSet, .tableHash, .expiringHash]
@@ -35,14 +35,14 @@ struct ValueCodec {
     }
   }
 
-  /// A decoded value, ready to be put into an entry; `inlineValue` for the one kind that has one.
+  /// A decoded value, ready to store in an entry. `inlineValue` is set only for the inline kind.
   struct Decoded {
     var kind: Entry.Kind
     var payload: UInt64
     var inlineValue: [UInt8] = []
   }
 
-  /// - Returns: nil if the bytes are no value. Nothing is left allocated then.
+  /// - Returns: nil, with nothing left allocated, if the bytes are not a valid value.
   func decode(_ bytes: Word, at offset: inout Int) -> Decoded? {
     guard offset < bytes.count,
       let kind = Entry.Kind(rawValue: bytes[offset] & ~Self.seededFlag)
@@ -77,7 +77,7 @@ struct ValueCodec {
     output.append(contentsOf: word)
   }
 
-  /// A byte string, pointing into `bytes`.
+  /// Reads a length-prefixed byte string. The result points into `bytes`.
   static func word(_ bytes: Word, at offset: inout Int) -> Word? {
     guard let size = Varint.read(bytes, at: &offset), size <= UInt64(bytes.count - offset) else {
       return nil

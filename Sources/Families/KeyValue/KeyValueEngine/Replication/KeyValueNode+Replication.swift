@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// An engine as a primary or a replica. These changes go through its log.
+/// Operations on an engine that acts as a primary or a replica. Their changes are logged.
 extension KeyValueNode {
   /// The engine retains the delegate until it is set to nil.
   package func setDelegate(_ delegate: (any ServerDelegate)?, clusterMode: ClusterMode?) {
@@ -124,7 +124,7 @@ extension KeyValueNode {
     }
   }
 
-  /// Fails the blocked commands for whose keys there is an error.
+  /// Fails each blocked command for whose keys `error` returns an error.
   package func endWaits(_ error: ([[UInt8]]) -> EngineError?) {
     for session in base.sessions {
       guard let wait = session.wait, let error = error(wait.keys) else { continue }

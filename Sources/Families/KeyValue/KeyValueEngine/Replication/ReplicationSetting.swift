@@ -55,7 +55,7 @@ package enum ReplicationSetting: String, Sendable {
     return Int(text) ?? (text == "yes" ? 1 : 0)
   }
 
-  /// - Returns: what is wrong with the value; nil if the setting was changed.
+  /// - Returns: a validation error, or nil if the setting was changed.
   func set(_ settings: inout Settings, to word: Word) -> String? {
     var text = word.text.lowercased()
     if Int(standard) == nil {

@@ -23,7 +23,8 @@ package protocol ServerDelegate: AnyObject {
   func mergedShards() throws(EngineError) -> KeyValueNode?
 }
 
-/// What decides whether a server may run a command. EXEC stands for all of its queued commands.
+/// The facts that determine whether a server may run a command. For EXEC, they cover all queued
+/// commands.
 package struct CommandAdmission {
   package var keys: [[UInt8]]
   package var isWrite = false

@@ -1,7 +1,7 @@
 import EngineAPI
 import RegularExpressions
 
-/// FCALL and FUNCTION.
+/// The FCALL and FUNCTION commands.
 enum FunctionCommands {
   static func call(_ call: Call, isReadOnly: Bool) throws(EngineError) -> Reply {
     let engine = call.client.engine
@@ -76,7 +76,7 @@ enum FunctionCommands {
     return .text(library.name)
   }
 
-  /// Adds all libraries or none.
+  /// Adds the libraries atomically: all or none.
   private static func add(
     _ libraries: [FunctionLibrary], replaces: Bool, _ call: Call
   ) throws(EngineError) {
@@ -85,7 +85,8 @@ enum FunctionCommands {
     if !replaces, let other = present.first(where: { names.contains($0.name) }) {
       throw .reply("ERR Library '\(other.name)' already exists", .conflict)
     }
-    // Opening a database runs nothing, and what is in the log was right.
+    // Skip validation during replay: recovery runs no Lua, and logged libraries were already
+    // validated.
     if !call.keyspace.isReplaying {
       let engine = call.client.engine
       var taken = try engine.loadedLibraries(present.filter { !names.contains($0.name) })
@@ -207,6 +208,6 @@ enum FunctionCommands {
 }
 
 extension KeyValueSession {
-  /// Names and values in turn, in the form that the session's protocol has for them.
+  /// Alternating names and values, as a map in RESP3 or an array in RESP2.
   func fields(_ fields: [Reply]) -> Reply { protocolVersion == 3 ? .map(fields) : .array(fields) }
 }

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Libraries as FUNCTION DUMP gives them: each the letter 0xF5 and its text, then what closes every
-/// dump of Redis.
+/// The FUNCTION DUMP payload: opcode 0xF5 and the source of each library, then the standard Redis
+/// DUMP footer.
 enum FunctionDump {
   private static let letter: UInt8 = 0xF5
 

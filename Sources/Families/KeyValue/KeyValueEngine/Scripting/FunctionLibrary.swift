@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// A function that FCALL calls.
+/// A Lua function registered for FCALL.
 struct ScriptFunction {
   var name = ""
   var description: [UInt8]?
   var flags: ScriptFlags = []
-  /// In the machine that has loaded its library.
+  /// The function's reference in the Lua VM that loaded its library.
   var reference: Int32 = 0
 
-  /// Names are the same in any case.
+  /// Function names are case-insensitive.
   func isNamed(_ other: String) -> Bool { name.lowercased() == other.lowercased() }
 }
 
-/// A library of functions. Its text is data, which the log and snapshots hold; it is run when the
-/// first of its functions is asked for, so opening a database runs nothing.
+/// A function library. Its source is stored in the log and in snapshots. It runs only when one of
+/// its functions is first needed, so opening a database runs no Lua.
 final class FunctionLibrary {
   static let badName =
     "Library names can only contain letters, numbers, or underscores(_) "
@@ -21,14 +21,14 @@ final class FunctionLibrary {
 
   let name: String
   let text: [UInt8]
-  /// Where the text of Lua begins: at the end of the first line.
+  /// The offset of the Lua code: the end of the shebang line.
   let start: Int
-  /// What it has registered, and with which machine.
+  /// The registered functions, valid for the Lua VM identified by `generation`.
   var functions: [ScriptFunction] = []
   var generation = 0
   weak var runtime: ScriptRuntime?
 
-  /// Reads the first line: `#!lua name=mylib`.
+  /// Parses the shebang line: `#!lua name=mylib`.
   init(_ text: [UInt8]) throws(EngineError) {
     guard text.starts(with: "#!".utf8) else {
       throw .reply("ERR Missing library metadata", .syntax)

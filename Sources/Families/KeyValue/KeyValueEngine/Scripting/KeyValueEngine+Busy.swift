@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Other clients during a long script. The script stays atomic: their commands wait until it has
-/// run for `busy-reply-threshold`, and then fail with `BUSY`.
+/// Admission of other clients during a long script. The script stays atomic: their commands wait
+/// until it has run for `busy-reply-threshold`, and then fail with `BUSY`.
 ///
 /// **Source:** Redis, script.c (`scriptInterrupt`, `scriptKill`) and server.c (`processCommand`).
 /// **Differs:** transactions wait instead of failing. A `BUSY` reply is not in the undo journal,

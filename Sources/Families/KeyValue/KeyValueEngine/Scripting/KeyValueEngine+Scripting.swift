@@ -2,9 +2,9 @@ import EngineAPI
 import Storage
 
 extension KeyValueEngine {
-  // MARK: - Commands of scripts
+  // MARK: - Commands called from scripts
 
-  /// Runs a command that a script calls. What it changes goes into the record of the step.
+  /// Runs a command called by a script. Its changes are added to the script's log record.
   func runScripted(_ words: Words, in runtime: ScriptRuntime) throws(EngineError) -> Reply {
     let table = CommandTable.shared
     guard let run = runtime.run, let index = table.index(of: words[0]) else {
@@ -38,8 +38,8 @@ extension KeyValueEngine {
     return try perform(command, index, words, for: runtime.session)
   }
 
-  /// Takes back what the running step has changed: none of it is in the log yet, so reading the
-  /// disk anew gives the keys as they were.
+  /// Rolls back the running script. Its changes are not logged yet, so reloading from disk restores
+  /// the previous state.
   func takeBackStep(since changeCount: Int) throws(EngineError) {
     let isUntouched = keyspace.changeCount == changeCount && (transactionRecord ?? []).isEmpty
     transactionRecord = nil
@@ -55,7 +55,7 @@ extension KeyValueEngine {
 
   // MARK: - Libraries
 
-  /// Runs the text of a library, unless the present machine has done so.
+  /// Runs a library's source, unless the current Lua VM has already loaded it.
   func load(_ library: FunctionLibrary) throws(EngineError) {
     if scriptRuntime.machine != nil, library.generation == scriptRuntime.generation { return }
     library.functions = try scriptRuntime.load(library)

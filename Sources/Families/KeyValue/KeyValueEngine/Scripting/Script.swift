@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What a script says of itself, in its first line: `#!lua flags=no-writes`.
+/// The flags declared in a script's shebang line: `#!lua flags=no-writes`.
 struct ScriptFlags: OptionSet, Sendable {
   let rawValue: Int
   static let noWrites = ScriptFlags(rawValue: 1 << 0)
@@ -9,7 +9,7 @@ struct ScriptFlags: OptionSet, Sendable {
   static let noCluster = ScriptFlags(rawValue: 1 << 3)
   static let allowsCrossSlotKeys = ScriptFlags(rawValue: 1 << 4)
 
-  /// In the order in which they are told.
+  /// The flag names, in the order that replies list them.
   static let names: [(name: String, flag: ScriptFlags)] = [
     ("no-writes", .noWrites), ("allow-oom", .allowsOutOfMemory), ("allow-stale", .allowsStale),
     ("no-cluster", .noCluster), ("allow-cross-slot-keys", .allowsCrossSlotKeys),
@@ -20,14 +20,15 @@ struct ScriptFlags: OptionSet, Sendable {
   var names: [String] { Self.names.filter { contains($0.flag) }.map(\.name) }
 }
 
-/// A script that EVALSHA finds by its digest.
+/// A cached script, which EVALSHA looks up by its digest.
 struct Script {
-  /// SHA-1 of its text, 40 hexadecimal digits.
+  /// The SHA-1 digest of the source, as 40 hexadecimal digits.
   let name: String
   let text: [UInt8]
-  /// nil without a first line that says what it may do.
+  /// The declared flags, or nil if there is no shebang line.
   let flags: ScriptFlags?
-  /// Where the text of Lua begins: at the end of such a line, so that lines keep their numbers.
+  /// The offset of the Lua code. It is at the end of the shebang line, which preserves line
+  /// numbers.
   let start: Int
 
   init(_ text: Word) throws(EngineError) {
@@ -66,18 +67,18 @@ struct Script {
   }
 }
 
-/// The scripts that EVALSHA finds. It lasts as long as the engine; the journal's images name them,
-/// so going back in time brings them back.
+/// The script cache for EVALSHA. It lives as long as the engine. The undo journal's images include
+/// the scripts, so time travel restores them.
 ///
-/// What EVAL has brought is forgotten when there is much of it, unless it was asked for by its
-/// digest: programs that write values into their scripts make a new one each time.
+/// Scripts added by EVAL are evicted when there are too many, unless EVALSHA has used them.
+/// Applications that interpolate values into their scripts create a new script on every call.
 ///
-/// **Source:** Redis 7.4, which bounds them so; 7.0 keeps them all.
+/// **Source:** Redis 7.4, which has the same limit; 7.0 keeps all scripts.
 struct ScriptCache {
   static let evaluatedCountMax = 500
 
   private var scripts: [String: Script] = [:]
-  /// Those that stay, in the order in which they came.
+  /// The digests of scripts exempt from eviction, in insertion order.
   private var kept: [String] = []
   private var keptNames: Set<String> = []
   private var evaluated: [String] = []
@@ -87,7 +88,7 @@ struct ScriptCache {
 
   subscript(name: String) -> Script? { scripts[name] }
 
-  /// Keeps a script until it is told to go.
+  /// Caches a script and exempts it from eviction.
   mutating func keep(_ script: Script) {
     guard keptNames.insert(script.name).inserted else { return }
     scripts[script.name] = script
@@ -95,7 +96,7 @@ struct ScriptCache {
     evaluated.removeAll { $0 == script.name }
   }
 
-  /// - Returns: the name of one that had to go.
+  /// - Returns: the digest of the evicted script, if any.
   mutating func add(evaluated script: Script) -> String? {
     guard scripts.updateValue(script, forKey: script.name) == nil else { return nil }
     evaluated.append(script.name)
@@ -107,7 +108,7 @@ struct ScriptCache {
 
   mutating func removeAll() { self = ScriptCache() }
 
-  /// The commands that bring the same scripts into a new engine.
+  /// The SCRIPT LOAD commands that restore this cache in a new engine.
   var statements: [String] {
     (kept + evaluated).compactMap { scripts[$0] }.map {
       "SCRIPT LOAD \(QuotedBytes.text(of: $0.text))"

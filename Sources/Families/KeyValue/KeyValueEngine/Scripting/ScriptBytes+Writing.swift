@@ -1,7 +1,7 @@
 import CLua
 import EngineAPI
 
-/// Values for a script, in the form that `CLua.h` tells.
+/// Encodes values for Lua in the format described in `CLua.h`.
 extension ScriptBytes {
   mutating func append(_ bytes: Word) {
     guard !bytes.isEmpty, script_reserve(&self, bytes.count) else { return }
@@ -40,21 +40,21 @@ extension ScriptBytes {
     text.withUTF8 { append(string: Word($0)) }
   }
 
-  /// The values of 1 to N follow.
+  /// Writes a list header. The values for indexes 1 to `count` must follow.
   mutating func beginList(count: Int) {
     append(letter: "[")
     append(word: UInt64(count))
   }
 
-  /// So many pairs follow.
+  /// Writes a table header. `count` key-value pairs must follow.
   mutating func beginTable(count: Int) {
     append(letter: "{")
     append(word: UInt64(count))
     append(word: 0)
   }
 
-  /// Begins a string or a list whose size is not known yet.
-  /// - Returns: what ``end(_:size:)`` needs.
+  /// Starts a string or table whose size is not known yet.
+  /// - Returns: the start offset to pass to ``end(_:size:)``.
   mutating func begin(_ letter: Unicode.Scalar) -> Int {
     append(letter: letter)
     append(word: 0)
@@ -62,8 +62,8 @@ extension ScriptBytes {
     return count
   }
 
-  /// Says how large it has become.
-  /// - Parameter size: nil for a string, which ends here.
+  /// Backpatches the size of a value started with `begin`.
+  /// - Parameter size: nil for a string, whose size is the number of bytes written since `start`.
   mutating func end(_ start: Int, letter: Unicode.Scalar = "s", size: Int? = nil) {
     guard !isCut else { return }
     let place = start - (letter == "{" ? 16 : 8)
@@ -73,7 +73,7 @@ extension ScriptBytes {
 
   // MARK: - Replies
 
-  /// What `redis.call` gives for a reply.
+  /// Appends a reply, converted to the Lua value that `redis.call` returns.
   mutating func append(_ reply: Reply) {
     switch reply {
     case .integer(let value): append(Double(value))

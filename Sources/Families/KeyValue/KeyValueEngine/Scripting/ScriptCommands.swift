@@ -25,7 +25,7 @@ extension CommandTable {
   ]
 }
 
-/// EVAL and its kin.
+/// The EVAL, EVALSHA and SCRIPT commands.
 enum ScriptCommands {
   static func evaluate(_ call: Call, isReadOnly: Bool) throws(EngineError) -> Reply {
     let (keys, arguments) = try input(call, isFunction: false)
@@ -54,7 +54,7 @@ enum ScriptCommands {
     return try run(script, call, keys, arguments, isReadOnly: isReadOnly)
   }
 
-  /// Keys and arguments behind the number of keys.
+  /// Splits the words after `numkeys` into keys and arguments.
   static func input(
     _ call: Call, isFunction: Bool
   ) throws(EngineError) -> (keys: Words, arguments: Words) {
@@ -78,7 +78,7 @@ enum ScriptCommands {
       reference, run, keys: keys, arguments: arguments, isFunction: false, at: call.now)
   }
 
-  /// What a script may do, by its flags.
+  /// Creates the execution context, with the permissions that the script's flags imply.
   static func run(
     _ name: String, _ flags: ScriptFlags?, _ call: Call, isReadOnly: Bool
   ) throws(EngineError) -> ScriptRun {

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// What a function of the host has to say against its arguments. The place in the script is added
-/// where it is raised.
+/// An error raised by a host function, such as a bad argument. The script location is added when it
+/// is raised in Lua.
 struct ScriptFault: Error {
   var text: String
-  /// Set if the script has to end.
+  /// Set if the script must be aborted.
   var stop: StatementBudget.Stop?
 
   init(_ text: String) { self.text = text }
@@ -14,7 +14,7 @@ struct ScriptFault: Error {
     self.stop = stop
   }
 
-  /// - Parameter index: counted from 1.
+  /// - Parameter index: 1-based.
   init(argument index: Int, of function: String, _ reason: String) {
     text = "bad argument #\(index) to '\(function)' (\(reason))"
   }
@@ -29,7 +29,7 @@ struct ScriptFault: Error {
 }
 
 extension ScriptReader {
-  /// The next argument, which has to be a string.
+  /// Reads the next argument, which must be a string or a number.
   mutating func string(at index: Int, of function: String) throws(ScriptFault) -> [UInt8] {
     let isThere = !isAtEnd
     let value = next()
@@ -41,7 +41,7 @@ extension ScriptReader {
     }
   }
 
-  /// The next argument, which has to be a number, if it is there.
+  /// Reads the next argument, which must be a number if present.
   mutating func number(at index: Int, of function: String) throws(ScriptFault) -> Double? {
     guard !isAtEnd else { return nil }
     let value = next()

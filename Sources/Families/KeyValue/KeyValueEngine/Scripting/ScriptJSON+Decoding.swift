@@ -22,7 +22,7 @@ extension ScriptJSON {
   }
 }
 
-/// Reads a text of JSON into values for a script, with the leniency and the words of lua-cjson.
+/// Parses JSON into Lua values, matching lua-cjson's leniency and error messages.
 struct ScriptJSONParser {
   private enum Token {
     case objectBegin, objectEnd, arrayBegin, arrayEnd, colon, comma, end
@@ -51,7 +51,7 @@ struct ScriptJSONParser {
   private let settings: ScriptJSON
   private var offset = 0
   private var token = Token.end
-  /// Where the token begins, or what is wrong with it stands.
+  /// The offset of the current token, or of the error inside it.
   private var tokenOffset = 0
   private var number = 0.0
   private var truth = false
@@ -73,7 +73,7 @@ struct ScriptJSONParser {
     ScriptFault("Expected \(expected) but found \(token.name) at character \(tokenOffset + 1)")
   }
 
-  /// Writes the value that the present token begins.
+  /// Writes the value that starts at the current token.
   private mutating func value(depth: Int, _ answer: inout ScriptBytes) throws(ScriptFault) {
     switch token {
     case .string: string.withUnsafeBytes { answer.append(string: $0) }
@@ -233,7 +233,7 @@ struct ScriptJSONParser {
     finishNumber(end, isPlain: isPlain)
   }
 
-  /// - Parameter isPlain: JSON knows such numbers, too.
+  /// - Parameter isStandard: whether the number is valid in standard JSON.
   private mutating func finishNumber(_ end: Int, isPlain: Bool) {
     guard isPlain || settings.readsInvalidNumbers else {
       token = .invalid("invalid number")
@@ -247,7 +247,7 @@ struct ScriptJSONParser {
 }
 
 extension ScriptJSONParser {
-  /// Reads what stands between quotes.
+  /// Reads a quoted string.
   private mutating func readString() {
     string.removeAll(keepingCapacity: true)
     offset += 1
@@ -269,7 +269,7 @@ extension ScriptJSONParser {
     token = .invalid("unexpected end of string")
   }
 
-  /// - Returns: false if it is none; the token says so.
+  /// - Returns: false, after setting `token` to the error, if the escape is invalid.
   private mutating func readEscape() -> Bool {
     let start = offset
     guard offset + 1 < text.count else {
@@ -302,7 +302,7 @@ extension ScriptJSONParser {
     return false
   }
 
-  /// Four digits, or two times four for what lies beyond.
+  /// Reads the four hex digits of a `\u` escape, or a surrogate pair.
   private mutating func readScalar() -> Unicode.Scalar? {
     guard let unit = readUnit() else { return nil }
     guard unit >> 10 == 0x36 else { return Unicode.Scalar(unit) }

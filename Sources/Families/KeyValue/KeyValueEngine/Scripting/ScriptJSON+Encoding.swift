@@ -51,7 +51,7 @@ extension ScriptJSON {
     }
   }
 
-  /// A table whose keys are whole and positive is an array, unless nearly all of it would be empty.
+  /// A table whose keys are all positive integers is an array, unless it is excessively sparse.
   private func isArray(_ count: Int, _ greatest: Double) throws(ScriptFault) -> Bool {
     guard greatest > 0 else { return false }
     guard sparseRatio > 0, greatest > Double(count) * sparseRatio, greatest > sparseSafeCount else {
@@ -76,7 +76,7 @@ extension ScriptJSON {
     }
     output.append(letter: "[")
     for index in 1...greatest {
-      // Two keys make an array as long as one likes.
+      // A table with only two keys can encode as an arbitrarily long array, so poll the budget.
       if index % Self.pollInterval == 0 {
         if let stop = budget.poll(taking: Self.pollInterval * 5) { throw ScriptFault(stop) }
         if output.isCut { throw ScriptFault("not enough memory") }
@@ -162,7 +162,7 @@ extension ScriptJSON {
 }
 
 extension ScriptBytes {
-  /// The characters alone, within a string that was begun.
+  /// Appends raw bytes to a string that was opened with `begin`.
   mutating func append(text: String) {
     var text = text
     text.withUTF8 { append(Word($0)) }

@@ -1,9 +1,9 @@
 import CLua
 import EngineAPI
 
-/// The library `cjson`: its settings, which last as long as the script.
+/// The `cjson` library. Its settings last for one script run.
 ///
-/// **Source:** the behaviour of lua-cjson 2.1.0 in redis-server 7.0.15.
+/// **Source:** the behavior of lua-cjson 2.1.0 in redis-server 7.0.15.
 struct ScriptJSON {
   enum InvalidNumbers {
     case refused, written, null
@@ -11,7 +11,7 @@ struct ScriptJSON {
 
   static let depthMax = 1000
 
-  /// Asked while an array is written that is mostly empty.
+  /// Polled while encoding a sparse array.
   let budget: StatementBudget
   var convertsSparseArrays = false
   var sparseRatio = 2.0

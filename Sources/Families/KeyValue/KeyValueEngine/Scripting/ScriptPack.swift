@@ -1,12 +1,12 @@
 import CLua
 
-/// The library `cmsgpack`: values as MessagePack.
+/// The `cmsgpack` library, which encodes values as MessagePack.
 ///
-/// **Source:** the MessagePack specification; what it does not say, as lua-cmsgpack 0.4.0 does it.
+/// **Source:** the MessagePack specification, and lua-cmsgpack 0.4.0 for unspecified behavior.
 enum ScriptPack {
   private static let decodingDepthMax = 500
 
-  /// `pack(value, …)`: one string for all.
+  /// `pack(value, …)`: encodes all arguments into one string.
   static func pack(_ arguments: ScriptReader, _ answer: inout ScriptBytes) throws(ScriptFault) {
     var arguments = arguments
     guard !arguments.isAtEnd else {
@@ -34,7 +34,7 @@ enum ScriptPack {
       writeCount(count, short: 0x90, long: 0xDC, to: &output)
       for _ in 0..<count { write(&reader, to: &output) }
     case .table(let count, _):
-      // An empty table counts as a list.
+      // An empty table is encoded as an array.
       writeCount(count, short: count == 0 ? 0x90 : 0x80, long: 0xDE, to: &output)
       for _ in 0..<count * 2 { write(&reader, to: &output) }
     }
@@ -72,15 +72,15 @@ enum ScriptPack {
 
   // MARK: - Unpacking
 
-  /// `unpack(text)`: all values in a text.
+  /// `unpack(text)`: decodes all values in the string.
   static func unpack(_ arguments: ScriptReader, _ answer: inout ScriptBytes) throws(ScriptFault) {
     var arguments = arguments
     let text = try arguments.string(at: 1, of: "unpack")
     _ = try read(text, from: 0, limit: .max, &answer)
   }
 
-  /// `unpack_one(text, [offset])`, `unpack_limit(text, limit, [offset])`: where the next one
-  /// begins, -1 behind the last, and the values.
+  /// `unpack_one(text, [offset])` and `unpack_limit(text, limit, [offset])`: return the offset of
+  /// the next value (-1 at the end), then the decoded values.
   static func unpack(
     _ arguments: ScriptReader, hasLimit: Bool, _ answer: inout ScriptBytes
   ) throws(ScriptFault) {
@@ -103,7 +103,7 @@ enum ScriptPack {
     guard offset <= text.count else {
       throw ScriptFault("Start offset \(offset) greater than input length \(text.count).")
     }
-    // No limit at all: nothing is said about where it ends.
+    // A limit of 0 decodes everything and returns no offset.
     if limit == 0 {
       _ = try read(text, from: offset, limit: .max, &answer)
       return
@@ -116,7 +116,7 @@ enum ScriptPack {
       of: Double(end).bitPattern, as: UInt64.self)
   }
 
-  /// - Returns: where it ended.
+  /// - Returns: the offset after the last decoded value.
   private static func read(
     _ text: [UInt8], from offset: Int, limit: Int, _ answer: inout ScriptBytes
   ) throws(ScriptFault) -> Int {
@@ -208,7 +208,7 @@ enum ScriptPack {
 }
 
 extension ScriptBytes {
-  /// A letter and a number behind it, the highest byte first.
+  /// Appends a type byte followed by a big-endian integer.
   fileprivate mutating func append<Number: FixedWidthInteger>(_ letter: UInt8, _ number: Number) {
     append(byte: letter)
     withUnsafeBytes(of: number.bigEndian) { append($0) }

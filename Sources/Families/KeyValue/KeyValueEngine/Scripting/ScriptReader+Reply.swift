@@ -1,20 +1,20 @@
 import EngineAPI
 
-/// What a script returns, as a reply of the protocol.
+/// Converts a script's return value to a RESP reply.
 ///
 /// | Lua | reply |
 /// | --- | --- |
-/// | number | integer, what stands behind the point cut off |
+/// | number | integer, truncated |
 /// | string | bulk string |
 /// | `true`, `false`, `nil` | 1, null, null |
-/// | table with `err`, `ok`, `double`, `map`, `set`, `big_number`, `verbatim_string` | what they say |
+/// | table with `err`, `ok`, `double`, `map`, `set`, `big_number`, `verbatim_string` | the corresponding RESP type |
 /// | any other table | array of the values of 1, 2, 3 … up to the first `nil` |
 ///
 /// **Source:** Redis documentation, "Lua to RESP2 type conversion" and "… to RESP3 …".
 struct ScriptReplies {
-  /// The protocol of the client that gets the reply.
+  /// The RESP version of the calling client.
   var clientProtocol: Int
-  /// The one that the script has chosen with `redis.setresp`.
+  /// The RESP version that the script selected with `redis.setresp`.
   var scriptProtocol: Int
 
   func reply(_ reader: inout ScriptReader) -> Reply {
@@ -54,7 +54,7 @@ struct ScriptReplies {
     return .array(replies)
   }
 
-  /// The reply of a table with a field that says what it is; nil without one.
+  /// Converts a table with a type field such as `err` or `map`. Returns nil if it has none.
   private func special(_ fields: [String: Int], _ reader: ScriptReader) -> Reply? {
     func value(_ name: String) -> ScriptReader.Value {
       guard let offset = fields[name] else { return .missing }
@@ -80,7 +80,7 @@ struct ScriptReplies {
     return fields["verbatim_string"].flatMap { verbatim(reader.moved(to: $0)) }
   }
 
-  /// Keys and values of a table in turn; nil if it is none.
+  /// The key-value pairs of a table, or nil if the value is not a table.
   private func pairs(_ reader: ScriptReader) -> [[Reply]]? {
     var reader = reader
     switch reader.next() {
@@ -105,7 +105,7 @@ struct ScriptReplies {
       ? .verbatim(format: String(decoding: format.prefix(3), as: UTF8.self), text) : .bulk(text)
   }
 
-  /// A reply of one line.
+  /// Replaces CR and LF with spaces, for a single-line reply.
   private static func line(_ text: Word) -> String {
     String(decoding: text.map { $0 == 0x0A || $0 == 0x0D ? 0x20 : $0 }, as: UTF8.self)
   }

@@ -1,9 +1,9 @@
 import CLua
 import EngineAPI
 
-/// Reads values that a script hands over, one by one, in the form that `CLua.h` tells.
+/// Decodes the values passed by a script, in the format described in `CLua.h`.
 ///
-/// Strings point into the machine's buffer: they last as long as the call that the script is in.
+/// Strings point into the Lua VM's buffer and are valid only during the current host call.
 struct ScriptReader {
   enum Value {
     case missing
@@ -12,14 +12,14 @@ struct ScriptReader {
     case string(Word)
     /// JSON's null.
     case null
-    /// So many values follow, those of 1, 2, 3 and so on.
+    /// A list header. The values for indexes 1 to `count` follow.
     case list(count: Int)
-    /// So many pairs follow, each a key and its value. The greatest key is 0 unless all are whole
-    /// and positive.
+    /// A table header. `count` key-value pairs follow. `greatestKey` is 0 unless all keys are
+    /// positive integers.
     case table(count: Int, greatestKey: Double)
-    /// A function, a thread: its type as Lua numbers them.
+    /// Any other value, such as a function or a thread, with its Lua type code.
     case other(type: Int, reference: Int32)
-    /// A table that is nested deeper than was asked for.
+    /// A table that exceeds the nesting limit.
     case tooDeep
   }
 
@@ -31,7 +31,7 @@ struct ScriptReader {
     self.offset = offset
   }
 
-  /// The same values from another place on.
+  /// A reader over the same buffer, positioned at `offset`.
   func moved(to offset: Int) -> ScriptReader {
     var reader = self
     reader.offset = offset
@@ -40,7 +40,7 @@ struct ScriptReader {
 
   var isAtEnd: Bool { offset >= bytes.count }
 
-  /// What the next value begins with; `missing` behind the last one.
+  /// Reads the next scalar or table header. Returns `missing` at the end.
   mutating func next() -> Value {
     guard offset < bytes.count else { return .missing }
     let letter = bytes[offset]
@@ -73,7 +73,7 @@ struct ScriptReader {
     return bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
   }
 
-  /// Goes past a whole value.
+  /// Skips one value, including its nested elements.
   mutating func skip() {
     var left = 1
     while left > 0, !isAtEnd {
@@ -86,7 +86,7 @@ struct ScriptReader {
     }
   }
 
-  /// The next value if it is a string, or a number, which counts as one.
+  /// Reads the next value as a string, converting a number. Returns nil for other types.
   mutating func text() -> [UInt8]? {
     switch next() {
     case .string(let word): word.copied
@@ -96,9 +96,9 @@ struct ScriptReader {
   }
 }
 
-/// Numbers of Lua as texts.
+/// Conversions of Lua numbers.
 enum ScriptNumber {
-  /// As Lua prints them: 14 digits.
+  /// Formats a number as Lua does, with 14 significant digits by default.
   static func text(_ number: Double, significantDigits: Int = 14) -> String {
     if number == number.rounded(.towardZero), number.magnitude < 1e14, significantDigits == 14 {
       return number == 0 && number.sign == .minus ? "-0" : String(Int64(number))
@@ -106,13 +106,13 @@ enum ScriptNumber {
     return Math.format(number, significantDigits: significantDigits)
   }
 
-  /// As a whole number, as C casts on x86: what does not fit is the least one.
+  /// Truncates to an integer like a C cast on x86: an out-of-range value becomes `Int64.min`.
   static func integer(_ number: Double) -> Int64 {
     Int64(exactly: number.rounded(.towardZero)) ?? .min
   }
 }
 
-/// Lua's types by their numbers.
+/// Lua type codes and names.
 enum ScriptType {
   static let function = 6
 

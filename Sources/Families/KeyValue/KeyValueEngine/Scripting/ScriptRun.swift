@@ -1,18 +1,18 @@
 import EngineAPI
 
-/// A script while it runs: who has called it, what it may do, what it has done.
+/// The context of a running script: its caller, permissions and progress.
 struct ScriptRun {
-  /// Commands and lines that are kept for `\why`.
+  /// The maximum number of commands and log lines retained for `\why`.
   static let stepsKeptMax = 8
 
   var caller: KeyValueSession
-  /// As errors name it: a digest, or a function.
+  /// The script's digest or the function's name, as used in error messages.
   var name: String
   /// The command that started it.
   var words = Words(start: nil, count: 0)
   var isFunction = false
   var isReadOnly: Bool
-  /// Memory was over `maxmemory` when it began, and it may not add to it.
+  /// Whether memory exceeded `maxmemory` at the start, in which case the script may not use more.
   var isOverMemory: Bool
   /// In cluster mode: whether the script may use keys of several slots of its shard.
   var allowsCrossSlotKeys = true
@@ -23,12 +23,12 @@ struct ScriptRun {
   var hasCalledWrite = false
   /// Set by SCRIPT KILL and FUNCTION KILL.
   var isKilled = false
-  /// Why it has to end; nil if it may go on.
+  /// The reason to abort the script, or nil if it may continue.
   var stop: StatementBudget.Stop?
 }
 
 extension StatementBudget.Stop {
-  /// What a script answers that was ended.
+  /// The error reply of an aborted script.
   var scriptError: EngineError {
     switch self {
     case .interrupted: .interrupted()
@@ -41,7 +41,7 @@ extension StatementBudget.Stop {
 }
 
 extension EngineError {
-  /// The program was built without Lua.
+  /// The error for a build without Lua.
   static let noScripting = reply(
     "ERR scripts need Lua 5.1, and this program was built without it", .unsupported,
     hint: "Install liblua5.1-0-dev (Debian, Ubuntu) and build Loupe again.")

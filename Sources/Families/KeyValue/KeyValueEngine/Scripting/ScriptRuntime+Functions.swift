@@ -1,9 +1,9 @@
 import CLua
 import EngineAPI
 
-/// What scripts call: `redis`, and the libraries that are written here.
+/// Host functions: the `redis` table and the libraries implemented in Swift.
 extension ScriptRuntime {
-  /// Does what a function of the host does. Its arguments and its answer are in the machine.
+  /// Runs a host function. Arguments and results are passed through the Lua VM's buffers.
   func answer(_ function: Int) -> Int {
     guard let machine else { return ScriptAnswerValues }
     let arguments = ScriptReader(machine.pointee.arguments)
@@ -31,7 +31,7 @@ extension ScriptRuntime {
     }
   }
 
-  /// Lets the script go no further than the end of the function that it has called.
+  /// Aborts the script when the current host function returns.
   private func end(_ stop: StatementBudget.Stop) {
     run?.stop = stop
     machine?.pointee.isStopped = true
@@ -69,7 +69,7 @@ extension ScriptRuntime {
     return ScriptAnswerError
   }
 
-  /// - Returns: nil if the function is another library's.
+  /// - Returns: nil if the function belongs to another library.
   private func answerRedis(
     _ function: Int, _ arguments: ScriptReader, _ answer: inout ScriptBytes
   ) -> Int? {
@@ -99,7 +99,7 @@ extension ScriptRuntime {
       guard case .number(let flags) = arguments.next(), arguments.isAtEnd else {
         return raise("redis.set_repl() requires two arguments.", &answer)
       }
-      // All that is changed is logged, whatever a script wants: or `\crash` would take it back.
+      // The flags are validated but ignored. Every change is logged, or `\crash` would lose it.
       guard (0...3).contains(flags) else {
         return raise(
           "Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.", &answer)
@@ -118,7 +118,7 @@ extension ScriptRuntime {
     }
   }
 
-  /// An error has a code in front; one that has none gets `ERR`.
+  /// Prefixes an error message with `ERR` unless it already has an error code.
   private static func coded(_ text: String) -> String {
     let text = text.hasPrefix("-") ? String(text.dropFirst()) : text
     return text.contains(" ") ? text : "ERR " + text
@@ -136,7 +136,7 @@ extension ScriptRuntime {
     return ScriptAnswerValues
   }
 
-  /// There is no log file: `\why` shows the lines.
+  /// Implements `redis.log`. There is no log file; `\why` shows the messages.
   private func log(_ arguments: ScriptReader, _ answer: inout ScriptBytes) -> Int {
     var arguments = arguments
     let level = arguments.next()
@@ -187,7 +187,7 @@ extension ScriptRuntime {
   // MARK: - Libraries
 
   /// `register_function(name, callback)` or `register_function{function_name=…, callback=…}`
-  /// - Returns: what is wrong; nil if it is registered.
+  /// - Returns: an error message, or nil if the function was registered.
   private func register(_ arguments: ScriptReader) -> String? {
     let function = "redis.register_function"
     var arguments = arguments

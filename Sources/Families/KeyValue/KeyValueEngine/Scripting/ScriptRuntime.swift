@@ -1,27 +1,28 @@
 import CLua
 import EngineAPI
 
-/// Runs the scripts of an engine, in a machine that is made for the first of them.
+/// Runs an engine's scripts in a Lua VM that is created on first use.
 ///
-///     EVAL ─► run ─► script_run (C) ─► Lua ─► redis.call ─► answer ─► KeyValueEngine.runScripted
+///     EVAL ─► run ─► script_run (C) ─► Lua ─► redis.call ─► dispatch ─► KeyValueEngine.runScripted
 ///
 /// **Invariants**
-/// 1. Nothing of a script outlasts it but what it did to keys, and what a library keeps to itself.
-/// 2. What a script has changed is one record of the log; or, if it was ended, none of it is.
+/// 1. A script leaves no state except its changes to keys and a library's private variables.
+/// 2. A script's changes are logged as one record. If it is aborted, none of them are.
 final class ScriptRuntime {
   unowned let engine: KeyValueEngine
   private(set) var machine: UnsafeMutablePointer<ScriptMachine>?
-  /// Compiled scripts by their digests.
+  /// References to compiled scripts, keyed by digest.
   private var references: [String: Int32] = [:]
-  /// Counts machines: what is compiled belongs to one.
+  /// Incremented for each new Lua VM. Compiled code is valid only in its own VM.
   private(set) var generation = 0
-  /// Commands of scripts run in a session of their own: what they select is forgotten.
+  /// A separate session for commands called by scripts, so that their SELECT does not affect the
+  /// caller.
   let session: KeyValueSession
   var run: ScriptRun?
   var json: ScriptJSON
-  /// What the library that is being loaded has registered.
+  /// The functions registered so far by the library being loaded.
   var registered: [ScriptFunction] = []
-  /// Where the words of a command lie: those of numbers apart.
+  /// A reusable buffer for the arguments of `redis.call`.
   var words = ScriptWords()
 
   init(_ engine: KeyValueEngine) {
@@ -37,7 +38,7 @@ final class ScriptRuntime {
     words.destroy()
   }
 
-  /// Lets go of the machine; the next script makes another.
+  /// Closes the Lua VM. The next script creates a new one.
   func close() {
     if let machine { script_close(machine) }
     machine = nil
@@ -75,7 +76,7 @@ final class ScriptRuntime {
 
   // MARK: - Compiling
 
-  /// Makes sure that a script can be run.
+  /// Compiles a script unless it is already compiled, and returns its reference.
   @discardableResult
   func compile(_ script: Script) throws(EngineError) -> Int32 {
     let machine = try open()
@@ -104,7 +105,7 @@ final class ScriptRuntime {
     script_release(machine, reference)
   }
 
-  /// Lets go of the functions of a library that is there no more.
+  /// Releases the functions of a removed library.
   func forget(_ library: FunctionLibrary) {
     guard let machine, library.generation == generation else { return }
     library.functions.forEach { script_release(machine, $0.reference) }
@@ -112,8 +113,8 @@ final class ScriptRuntime {
 
   func forgetAll() { for name in references.keys.sorted() { forget(name) } }
 
-  /// Runs the text of a library once.
-  /// - Returns: what it has registered.
+  /// Runs a library's source.
+  /// - Returns: the functions that it registered.
   func load(_ library: FunctionLibrary) throws(EngineError) -> [ScriptFunction] {
     let machine = try open()
     let reference = compile(library.text[library.start...], ScriptKindLibrary, machine)
@@ -137,7 +138,7 @@ final class ScriptRuntime {
 
   // MARK: - Running
 
-  /// Runs what was compiled, with the keys and arguments of a command, as one step.
+  /// Runs a compiled script or function atomically with the given keys and arguments.
   func execute(
     _ reference: Int32, _ run: ScriptRun, keys: Words, arguments: Words, isFunction: Bool,
     at now: Int64
@@ -183,7 +184,7 @@ final class ScriptRuntime {
     return reply
   }
 
-  /// The text of an error, and the place where it was raised.
+  /// Reads an error's message and its location in the script.
   private func fault(_ reader: inout ScriptReader, of name: String) -> (text: String, place: String)
   {
     let text = String(decoding: reader.text() ?? Array("ERR unknown error".utf8), as: UTF8.self)

@@ -1,18 +1,18 @@
 import CLua
 import EngineAPI
 
-/// The library `struct`: numbers and strings as a program in C lays them out.
+/// The `struct` library, which packs numbers and strings in C struct layout.
 ///
-/// | letter | is | | letter | is |
+/// | option | meaning | | option | meaning |
 /// | --- | --- | --- | --- | --- |
-/// | `<` `>` | lowest, highest byte first | | `c` n | n bytes; 0: all, or as many as the number before says |
-/// | `!` n | align to n | | `s` | up to a zero |
-/// | `x` | a zero | | `f` `d` | float, double |
-/// | `b` `h` `l` | 1, 2, 8 bytes | | `i` n | n bytes, else 4 |
-/// | `T` | 8 bytes | | capitals | without a sign |
+/// | `<` `>` | little-endian, big-endian | | `c` n | n bytes; 0: the whole string, or the length given by the preceding number |
+/// | `!` n | align to n | | `s` | zero-terminated string |
+/// | `x` | zero padding byte | | `f` `d` | float, double |
+/// | `b` `h` `l` | 1, 2, 8 bytes | | `i` n | n bytes, default 4 |
+/// | `T` | 8 bytes | | uppercase | unsigned |
 ///
-/// **Source:** Roberto Ierusalimschy's description of the library, and what redis-server 7.0.15
-/// says to mistakes.
+/// **Source:** Roberto Ierusalimschy's description of the library, and the error messages of
+/// redis-server 7.0.15.
 struct ScriptStruct {
   private enum Item {
     case padding
@@ -21,7 +21,7 @@ struct ScriptStruct {
     case terminated
     case float, double
 
-    /// What it is aligned to; nil for what never is.
+    /// The item's size for alignment, or nil if it is never aligned.
     var alignedSize: Int? {
       switch self {
       case .padding, .bytes, .terminated: nil
@@ -33,7 +33,7 @@ struct ScriptStruct {
   }
 
   private static let integerSizeMax = 32
-  /// What a number takes in an answer.
+  /// The encoded size of a number in ``ScriptBytes``.
   private static let numberSize = 9
 
   private let format: [UInt8]
@@ -47,7 +47,7 @@ struct ScriptStruct {
     self.function = function
   }
 
-  /// The next item of the format, and the bytes to leave out before it.
+  /// The next format item, and the number of padding bytes before it.
   private mutating func next(at position: Int) throws(ScriptFault) -> (item: Item, gap: Int)? {
     while offset < format.count {
       let letter = format[offset]
@@ -61,7 +61,7 @@ struct ScriptStruct {
     return nil
   }
 
-  /// - Returns: nil for what only says how others are to be read.
+  /// - Returns: nil for options that only set byte order or alignment.
   private mutating func item(_ letter: UInt8) throws(ScriptFault) -> Item? {
     switch letter {
     case UInt8(ascii: " "): return nil
@@ -177,7 +177,7 @@ struct ScriptStruct {
 
   // MARK: - Unpacking
 
-  /// `unpack(format, text, [position])`: the values, and the position behind them.
+  /// `unpack(format, text, [position])`: returns the values, then the position after them.
   static func unpack(_ arguments: ScriptReader, _ answer: inout ScriptBytes) throws(ScriptFault) {
     var arguments = arguments
     var format = ScriptStruct(try arguments.string(at: 1, of: "unpack"), "unpack")
@@ -191,7 +191,7 @@ struct ScriptStruct {
     while let (item, gap) = try format.next(at: place) {
       place += gap
       let size = try format.size(of: item, text, at: place, lastNumber)
-      // The size of a string is no value of its own.
+      // The length prefix of a `c0` string is not returned as a value.
       if case .bytes(0) = item { answer.count -= Self.numberSize }
       guard size <= text.count - place else {
         throw ScriptFault(argument: 2, of: "unpack", "data string too short")
@@ -222,7 +222,7 @@ struct ScriptStruct {
     }
   }
 
-  /// - Returns: the number that it was: the size of a string may follow from it.
+  /// - Returns: the value if it is a number, since it may be the length of a following `c0` string.
   private func read(_ item: Item, _ bytes: ArraySlice<UInt8>, into answer: inout ScriptBytes)
     -> Double?
   {
@@ -248,7 +248,7 @@ struct ScriptStruct {
 
   private func bits(_ bytes: ArraySlice<UInt8>) -> UInt64 {
     var bits: UInt64 = 0
-    // From the highest byte down.
+    // Most significant byte first.
     for byte in isBigEndian ? Array(bytes) : bytes.reversed() { bits = bits << 8 | UInt64(byte) }
     return bits
   }

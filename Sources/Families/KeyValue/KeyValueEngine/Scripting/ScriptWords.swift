@@ -1,10 +1,10 @@
 import CLua
 
-/// The words of a command that a script calls. Strings stay where the script has put them.
+/// The arguments of a command called by a script. Strings are not copied.
 struct ScriptWords {
   private var words: UnsafeMutablePointer<Word>
   private var capacity = 32
-  /// Numbers as texts.
+  /// Storage for numeric arguments formatted as text.
   private var digits = ScriptBytes()
 
   init() { words = .allocate(capacity: capacity) }
@@ -14,7 +14,7 @@ struct ScriptWords {
     digits.bytes?.deallocate()
   }
 
-  /// - Returns: nil if one of them is neither a string nor a number.
+  /// - Returns: nil if an argument is neither a string nor a number.
   mutating func read(_ arguments: ScriptReader) -> Words? {
     var reader = arguments
     var count = 0
@@ -23,7 +23,7 @@ struct ScriptWords {
       if count == capacity { grow() }
       switch reader.next() {
       case .string(let word): words[count] = word
-      // Its place is known when all are there.
+      // `digits` may be reallocated, so the pointer is set after all arguments are read.
       case .number(let number):
         guard let place = append(number) else { return nil }
         words[count] = Word(start: nil, count: 0)

@@ -30,9 +30,9 @@ package final class ClusterMode {
   }
 }
 
-/// What a shard router needs from a shard's engine to give subscribers the messages of all shards.
+/// The shard engine interface that lets a router deliver messages from all shards to subscribers.
 package protocol PublishingEngine: AnyObject {
-  /// Also gets each message of PUBLISH, and each keyspace notification.
+  /// Called with each PUBLISH message and each keyspace notification.
   var relay: ((_ message: [UInt8], _ channel: [UInt8]) -> Void)? { get set }
   /// Delivers a message to this engine's subscribers only.
   func deliver(_ message: [UInt8], to channel: [UInt8])
@@ -82,7 +82,7 @@ package struct CommandDescription {
   }
 }
 
-/// What a shard router or a coordinator needs from a session at a node.
+/// The interface of a node's session that a shard router or a coordinator uses.
 package protocol ClusterNodeSession: Session {
   /// The database that SELECT has chosen.
   var databaseIndex: Int { get }

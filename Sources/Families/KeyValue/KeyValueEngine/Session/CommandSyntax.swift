@@ -1,4 +1,4 @@
-/// What may follow a command's name, read from the notation of the manual.
+/// The argument grammar of a command, parsed from the notation of the Redis manual.
 ///
 ///     key value [NX | XX] [GET] [EX seconds | KEEPTTL]
 ///
@@ -8,11 +8,11 @@
 ///                                  NX, XX                sequence, KEEPTTL
 ///                                                        EX, seconds
 ///
-/// `[…]` may be left out, `<…>` groups, `|` separates alternatives, `[x ...]` may be given any
-/// number of times; a word without small letters is typed as it is, any other word stands for a
+/// `[…]` is optional, `<…>` groups, `|` separates alternatives, and `[x ...]` repeats any number of
+/// times. A word without lowercase letters is a literal; any other word is a placeholder for a
 /// value.
 ///
-/// The nodes are one array, linked by indexes, so that walking over them allocates nothing.
+/// The nodes are stored in one array and linked by index, so traversal does not allocate.
 struct CommandSyntax: Sendable {
   enum Kind: UInt8, Sendable {
     case literal, argument, sequence, choice, optional, repeated
@@ -20,18 +20,18 @@ struct CommandSyntax: Sendable {
 
   struct Node: Sendable {
     var kind: Kind
-    /// In `text`, with its brackets.
+    /// The node's range in `text`, including its brackets.
     var text: Range<Int>
-    /// The argument is a key.
+    /// Whether the argument is a key.
     var isKey = false
-    /// -1 if there is none.
+    /// The index of the first child, or -1.
     var firstChild = -1
     var nextSibling = -1
   }
 
   let text: [UInt8]
   private(set) var nodes: [Node] = []
-  /// -1 if nothing may follow.
+  /// The index of the root node, or -1 if the command takes no arguments.
   private(set) var root = -1
 
   init(_ syntax: String) {
@@ -48,20 +48,20 @@ struct CommandSyntax: Sendable {
 
   func string(_ node: Int) -> String { String(decoding: text[nodes[node].text], as: UTF8.self) }
 
-  /// Whether nothing need be typed for a node.
+  /// Whether a node can match zero words.
   func isOptional(_ node: Int) -> Bool {
     nodes[node].kind == .optional || nodes[node].kind == .repeated
   }
 
-  // MARK: - Reading
+  // MARK: - Parsing
 
-  /// What keys are called in the manual.
+  /// The placeholder names that denote keys in the Redis manual.
   private static let keyNames: Set<String> = [
     "key", "key1", "key2", "newkey", "source", "destination", "src", "dst", "destkey", "sourcekey",
   ]
 
-  /// Reads alternatives up to a closing bracket or the end.
-  /// - Returns: the node (-1 if there is nothing), and whether `...` stood at the end.
+  /// Parses alternatives up to a closing bracket or the end.
+  /// - Returns: the node (-1 if empty), and whether it ended with `...`.
   private mutating func parse(from offset: inout Int) -> (node: Int, isRepeated: Bool) {
     var alternatives: [Int] = []
     var items: [Int] = []
@@ -90,7 +90,7 @@ struct CommandSyntax: Sendable {
     return (join(alternatives + [last], as: .choice), isRepeated)
   }
 
-  /// Reads what stands in brackets.
+  /// Parses a bracketed group.
   private mutating func parseGroup(from offset: inout Int) -> Int? {
     let start = offset
     let mayBeLeftOut = text[start] == UInt8(ascii: "[")
@@ -126,7 +126,7 @@ struct CommandSyntax: Sendable {
     return nodes.count - 1
   }
 
-  /// One node for several; one alone stands for itself.
+  /// Joins nodes under a new parent. A single node is returned unchanged.
   private mutating func join(_ items: [Int], as kind: Kind) -> Int {
     guard let first = items.first, let last = items.last else { return -1 }
     guard items.count > 1 else { return first }
@@ -136,9 +136,9 @@ struct CommandSyntax: Sendable {
     return nodes.count - 1
   }
 
-  // MARK: - What can begin
+  // MARK: - FIRST sets
 
-  /// Whether a word is the literal that a node can begin with.
+  /// Whether a node can begin with the literal `word`.
   func beginsLiterally(_ node: Int, with word: Word) -> Bool {
     switch nodes[node].kind {
     case .literal: return isLiteral(node, word)
@@ -156,7 +156,7 @@ struct CommandSyntax: Sendable {
     }
   }
 
-  /// Whether a node can begin with a value.
+  /// Whether a node can begin with a placeholder.
   func beginsWithArgument(_ node: Int) -> Bool {
     switch nodes[node].kind {
     case .literal: return false
@@ -174,7 +174,7 @@ struct CommandSyntax: Sendable {
     }
   }
 
-  /// All literals and arguments that a node can begin with.
+  /// Collects a node's FIRST set: the literals and placeholders it can begin with.
   func collectBeginnings(of node: Int, into beginnings: inout [Int]) {
     switch nodes[node].kind {
     case .literal, .argument: beginnings.append(node)
@@ -190,7 +190,7 @@ struct CommandSyntax: Sendable {
     }
   }
 
-  /// How many words a node and its later siblings take at least.
+  /// The minimum number of words that a node and its later siblings match.
   func wordCountMin(from node: Int) -> Int {
     var count = 0
     var sibling = node
@@ -217,7 +217,7 @@ struct CommandSyntax: Sendable {
     }
   }
 
-  /// Whether a word is a literal, in any case.
+  /// Whether `node` is a literal equal to `word`, ignoring case.
   func isLiteral(_ node: Int, _ word: Word) -> Bool {
     let range = nodes[node].text
     guard nodes[node].kind == .literal, word.count == range.count else { return false }

@@ -1,13 +1,13 @@
 import DataFormats
 import EngineAPI
 
-/// Rows of a file on their way into hashes, one a row.
+/// Imports the rows of a file as hashes, one hash per row.
 ///
 ///     id,name          stock:7 ─► id "7", name "nut"
 ///     7,nut    ──►
 ///
-/// The key is the table's name with the row's key behind it, or the row's number where no column
-/// tells the rows apart. Cells without a value are no fields.
+/// The key is the table name followed by the row's key, or by the row number if no column is
+/// unique. Empty cells produce no field.
 final class HashLoader: DetailedLoader {
   let columns: [TableShape.Column]
   let target: String
@@ -18,7 +18,7 @@ final class HashLoader: DetailedLoader {
   /// In a cluster, the keys of one command must be in one slot.
   private let keysPerRemoval: Int
   private var rowCount = 0
-  /// Keys made so far, in case they have to go again.
+  /// The keys created so far, for rollback.
   private var made = RowBatch(columnCount: 1)
 
   init(_ table: TableShape, in session: KeyValueSession) throws(EngineError) {

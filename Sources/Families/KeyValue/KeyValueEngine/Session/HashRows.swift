@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// Hashes whose keys begin alike, as rows: what ``HashLoader`` makes, read back.
+/// Reads hashes with a common key prefix as rows. This is the inverse of ``HashLoader``.
 ///
-/// Their fields are the columns, in the order in which they first come. What the keys end with is a
-/// column `key`, unless a field says it too or it only numbers the rows.
+/// The fields become columns, in order of first appearance. The key suffix becomes a `key` column,
+/// unless a field duplicates it or it is only a row number.
 final class HashRows: RowSource {
   private static let batchRowCount = 1024
 
   let columns: [Column]
   private let session: KeyValueSession
   private let prefix: [UInt8]
-  /// Without the prefix.
+  /// The keys, with the prefix removed.
   private let keys: [[UInt8]]
   private let hasKeyColumn: Bool
   private var indexes: [[UInt8]: Int] = [:]
@@ -30,7 +30,7 @@ final class HashRows: RowSource {
     guard !keys.isEmpty else {
       throw .reply("ERR there is no hash whose key begins with '\(name):'", .reference)
     }
-    // 2 comes before 10.
+    // Sort numeric suffixes by value, so that 2 precedes 10.
     let areNumbers = keys.allSatisfy { !$0.isEmpty && $0.allSatisfy { $0 &- 48 < 10 } }
     keys.sort {
       areNumbers && $0.count != $1.count

@@ -1,10 +1,11 @@
 import EngineAPI
 
-/// Splits a line into words as redis-cli does: blanks separate; `"…"` takes escapes (`\n`, `\x41`,
-/// `\"`…), `'…'` only `\'`; a closing quote must be followed by a blank or the end.
+/// Splits a line into words as redis-cli does. Whitespace separates words. `"…"` accepts escapes
+/// (`\n`, `\x41`, `\"`…) and `'…'` only `\'`. A closing quote must be followed by whitespace or the
+/// end of the line.
 ///
-/// Words without quotes point into the line itself; the others into scratch memory that lives as
-/// long as the splitter is not used again.
+/// Unquoted words point into the line. Quoted words point into scratch memory that is valid until
+/// the splitter is used again.
 ///
 /// **Source:** Redis, sds.c, sdssplitargs.
 struct WordSplitter {
@@ -23,7 +24,7 @@ struct WordSplitter {
     scratch.deallocate()
   }
 
-  /// - Returns: nil if a quote is not closed, or not followed by a blank.
+  /// - Returns: nil if a quote is unclosed or is not followed by whitespace.
   mutating func split(_ line: Word) -> Words? {
     var count = 0
     var index = 0
@@ -48,7 +49,7 @@ struct WordSplitter {
     return Words(start: words, count: count)
   }
 
-  /// Copies words that are split already.
+  /// Copies words that are already split.
   mutating func copy(_ parts: [[UInt8]]) -> Words {
     while wordCapacity < parts.count { growWords(wordCapacity) }
     reserveScratch(parts.reduce(0) { $0 + $1.count })
@@ -65,8 +66,8 @@ struct WordSplitter {
     return Words(start: words, count: parts.count)
   }
 
-  /// Takes the words of a RESP array of bulk strings: `*2\r\n$3\r\nGET\r\n$1\r\nk\r\n`.
-  /// - Returns: nil if the text is not one whole such array.
+  /// Parses a RESP array of bulk strings: `*2\r\n$3\r\nGET\r\n$1\r\nk\r\n`.
+  /// - Returns: nil unless the text is exactly one complete array.
   mutating func splitProtocol(_ text: Word) -> Words? {
     var reader = ProtocolReader(text)
     guard let count = reader.header(UInt8(ascii: "*")), count >= 0 else { return nil }
@@ -78,7 +79,7 @@ struct WordSplitter {
     return reader.offset == text.count ? Words(start: words, count: count) : nil
   }
 
-  /// Appends the unquoted form of the word that begins at `start`; returns where the line goes on.
+  /// Appends the unquoted form of the word at `start`, and returns the offset after it.
   private mutating func unquote(
     _ line: Word, from start: Int, to used: inout Int, wordIndex: Int
   ) -> Int? {
@@ -90,7 +91,7 @@ struct WordSplitter {
       if byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") {
         guard let end = unquotePart(line, from: index, quote: byte, to: &used) else { return nil }
         index = end
-        // What follows a closing quote must be a blank.
+        // A closing quote must be followed by whitespace.
         guard index == line.count || ASCII.isSpace(line[index]) else { return nil }
       } else {
         store(byte, &used)
@@ -145,7 +146,7 @@ struct WordSplitter {
     wordCapacity *= 2
   }
 
-  /// Called before anything points into the scratch memory of this line, with room for all of it.
+  /// Reserves scratch memory for the whole line. Must be called before any word points into it.
   private mutating func reserveScratch(_ size: Int) {
     guard size > scratchCapacity else { return }
     scratch.deallocate()
@@ -153,16 +154,16 @@ struct WordSplitter {
     scratchCapacity = size * 2
   }
 
-  /// Where the next blank or quote is, or the end of the line.
+  /// The offset of the next whitespace or quote, or the end of the line.
   ///
-  /// **Source:** Warren, "Hacker's Delight", 6-1: eight bytes are looked at at once.
+  /// **Source:** Warren, "Hacker's Delight", 6-1: tests eight bytes at a time.
   @inline(__always)
   private static func plainEnd(of line: Word, from start: Int) -> Int {
     let ones: UInt64 = 0x0101_0101_0101_0101
     var index = start
     while index &+ 8 <= line.count {
       let word = UInt64(littleEndian: line.loadUnaligned(fromByteOffset: index, as: UInt64.self))
-      // Blanks and quotes are all below `(`.
+      // Whitespace and quote bytes are all less than `(`.
       let low = (word &- ones &* 0x28) & ~word & (ones &* 0x80)
       index &+= low.trailingZeroBitCount >> 3
       if low != 0 { break }
@@ -171,7 +172,7 @@ struct WordSplitter {
     return index
   }
 
-  /// Neither a blank nor a quote, as most bytes are by the first test.
+  /// Whether a byte is neither whitespace nor a quote. The first comparison decides for most bytes.
   @inline(__always)
   private static func isPlain(_ byte: UInt8) -> Bool {
     byte > UInt8(ascii: "'")

@@ -18,11 +18,11 @@ package struct KeyAddress: Hashable, Comparable, Sendable {
   }
 }
 
-/// A whole value outside of an engine.
+/// A serialized value with its expiry, independent of any engine.
 package struct EncodedValue: Hashable, Sendable {
-  /// In the format of snapshots.
+  /// The value in snapshot encoding.
   package var bytes: [UInt8]
-  /// In milliseconds since 1970.
+  /// The expiration time, in milliseconds since the Unix epoch.
   package var expiry: Int64?
 
   package init(_ bytes: [UInt8], expiry: Int64? = nil) {
@@ -32,14 +32,15 @@ package struct EncodedValue: Hashable, Sendable {
   package func isLive(at now: Int64) -> Bool { expiry.map { $0 > now } ?? true }
 }
 
-/// An engine as a node of a ring uses it: whole values go in and out, and bypass its log.
+/// Wraps an engine as a ring node, which reads and writes whole values and bypasses the engine's
+/// log.
 package final class KeyValueNode {
   /// The effect of a command on the values that it was given.
   package struct Execution {
     package var outcome: Outcome
     /// Whether it wrote anything, even if that was the value that a key already had.
     package var hasWritten = false
-    /// Nil for a key that it removed.
+    /// The new value of each changed key, or nil if the key was removed.
     package var changes: [KeyAddress: EncodedValue?] = [:]
   }
 
@@ -163,7 +164,7 @@ package final class KeyValueNode {
     }
   }
 
-  /// Replaces the databases with empty ones, and turns off the log and eviction, for some work.
+  /// Runs `work` on empty databases, with logging and eviction disabled.
   private func withScratchDatabases<Value>(_ work: () throws(EngineError) -> Value)
     throws(EngineError) -> Value
   {

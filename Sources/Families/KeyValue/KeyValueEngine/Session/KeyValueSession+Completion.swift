@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// What could stand at the cursor: commands, subcommands, options, settings, keys.
+/// Tab completion of commands, subcommands, options, settings and keys.
 extension KeyValueSession {
-  /// Keys looked at for one completion, whether they fit or not.
+  /// The maximum number of keys scanned for one completion, matching or not.
   private static let keysLookedAtMax = 2_000
-  /// Slots of the table looked at in one step, and how many steps there are at most.
+  /// The number of hash table slots scanned per step. `stepCountMax` limits the steps.
   private static let slotsPerStep = 256
   private static let stepCountMax = 64
   private static let keyCandidatesMax = 50
 
-  /// Arguments that are one of a few words, which the syntax does not name.
+  /// The allowed values of enumerated arguments that the syntax does not list.
   private static let argumentWords: [String: [String]] = [
     "operation": ["AND", "NOT", "OR", "XOR"],
     "type": ["hash", "list", "set", "stream", "string", "zset"],
@@ -23,7 +23,7 @@ extension KeyValueSession {
     }
   }
 
-  /// What the last word of a text could become.
+  /// Completion candidates for the last word of `text`.
   private func completions(in text: Word) -> CompletionList {
     let start = Self.lineStart(in: text, before: text.count)
     var parts = PromptWord.all(in: text, line: start..<text.count)
@@ -35,7 +35,7 @@ extension KeyValueSession {
       current = last
       parts.removeLast()
     }
-    // Behind a closed quote nothing can be added.
+    // There is nothing to complete after a closing quote.
     if current.isBroken || current.isQuoted && !current.isOpen { return none }
     let words = parts.map { Word(rebasing: text[$0.range]) }
     let prefix = current.content(in: text)
@@ -47,16 +47,16 @@ extension KeyValueSession {
     return CompletionList(replaced: current.range, candidates: candidates, isCut: isCut)
   }
 
-  /// What has been typed of a word.
+  /// The partially typed word being completed.
   private struct Completion {
     var prefix: [UInt8]
-    /// The word behind the command's name, which mostly is its key.
+    /// The command's first argument, usually its key.
     var argument: [UInt8]
     var isQuoted: Bool
-    /// Names are offered in small letters.
+    /// Whether candidates are offered in lowercase.
     var isLowercase: Bool
 
-    /// A name in the case of what has been typed, if that begins it.
+    /// Returns `name` in the user's letter case if it matches the prefix, otherwise nil.
     func name(_ name: String) -> String? {
       let fits =
         name.utf8.count >= prefix.count
@@ -105,7 +105,7 @@ extension KeyValueSession {
     return (candidates, keys.isCut)
   }
 
-  /// Names of commands or subcommands, sorted.
+  /// Candidates for command or subcommand names, sorted.
   private func pageCandidates(
     _ pages: [Int], _ completion: Completion
   ) -> [CompletionList.Candidate] {
@@ -117,7 +117,7 @@ extension KeyValueSession {
     }
   }
 
-  /// Options in the order of the syntax, and arguments of which all possible words are known.
+  /// Candidates for options, in syntax order, and for arguments with a fixed set of values.
   private func wordCandidates(
     _ nodes: [Int], _ syntax: CommandSyntax, _ completion: Completion
   ) -> [CompletionList.Candidate] {
@@ -143,8 +143,8 @@ extension KeyValueSession {
 
   // MARK: - Keys
 
-  /// Keys of the current database that begin with what has been typed, sorted; of the first few
-  /// thousand that the table holds, so that no key press waits for a large database.
+  /// The sorted keys of the current database that match the prefix. Only the first few thousand
+  /// keys are scanned, so typing stays responsive on a large database.
   private func keyCandidates(
     _ completion: Completion, ofType type: String?
   ) -> (candidates: [CompletionList.Candidate], isCut: Bool) {

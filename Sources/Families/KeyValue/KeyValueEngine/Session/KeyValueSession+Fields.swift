@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// Fields of the hash that a command names: what `HGET key` goes on with.
+/// Tab completion of hash fields, as after `HGET key`.
 extension KeyValueSession {
-  /// Fields of a large hash looked at for one completion, about.
+  /// The approximate maximum number of hash fields scanned for one completion.
   private static let fieldsLookedAtMax = 2_000
   private static let fieldCandidatesMax = 50
 
-  /// Fields that begin with what has been typed, sorted.
-  /// - Parameter key: as it is read, without quotes.
+  /// The fields that match the prefix, sorted.
+  /// - Parameter key: the unquoted key.
   func fieldCandidates(
     ofHash key: [UInt8], beginningWith prefix: [UInt8], isQuoted: Bool
   ) -> (candidates: [CompletionList.Candidate], isCut: Bool) {

@@ -1,8 +1,9 @@
 import EngineAPI
 
-/// What a person sees while typing: the rest of the syntax, and what is kept out of the history.
+/// Prompt support: syntax hints, and detection of statements to keep out of the history.
 ///
-/// Completion is in `KeyValueSession+Completion.swift`, colours in `PromptTokenizer.swift`.
+/// Completion is in `KeyValueSession+Completion.swift`, and highlighting in
+/// `PromptTokenizer.swift`.
 extension KeyValueSession {
   func hint(after text: String) -> String? {
     var text = text
@@ -23,14 +24,14 @@ extension KeyValueSession {
     return text.withUTF8 { PromptTokenizer.tokens(in: Word($0)) }
   }
 
-  /// Whether a line of a statement holds a password, as redis-cli judges it; that it may be wrong
-  /// or unfinished is no reason to write it down.
+  /// Whether any line of a statement contains a password, by redis-cli's rules. Invalid or
+  /// incomplete commands count too.
   func isSensitive(_ statement: String) -> Bool {
     var statement = statement
     return statement.withUTF8 { buffer in
       let lines = Self.lines(of: Word(buffer))
       if buffer.first == UInt8(ascii: "*") {
-        // In the protocol's own form each word has a line, behind one that tells its size.
+        // In RESP, each word is on its own line, after a length line.
         let words = lines.joined().filter { !$0.hasPrefix("$") && !$0.hasPrefix("*") }
         return Self.isSensitive(words[...])
       }
@@ -38,7 +39,7 @@ extension KeyValueSession {
     }
   }
 
-  /// The words of each line, in small letters.
+  /// The lowercased words of each line.
   private static func lines(of text: Word) -> [[String]] {
     var lines: [[String]] = []
     var start = 0
@@ -96,19 +97,19 @@ extension KeyValueSession {
     return isWordFinished ? rest : " " + rest
   }
 
-  /// - Returns: nil if the words do not fit.
+  /// - Returns: nil if the words do not match the syntax.
   private static func remainder(
     of syntax: CommandSyntax, after words: ArraySlice<Word>, _ isWordFinished: Bool
   ) -> String? {
     let walk = SyntaxWalk(syntax, words, isComplete: false)
     if !walk.isMismatch { return walk.restText }
-    // The word that is being typed may become one that fits.
+    // Ignore the unfinished last word, which may still become a match.
     guard !isWordFinished, !words.isEmpty else { return nil }
     let before = SyntaxWalk(syntax, words.dropLast(), isComplete: false)
     return before.isMismatch ? nil : before.restText
   }
 
-  /// Where the line begins that an offset is in.
+  /// The start of the line that contains `offset`.
   static func lineStart(in text: Word, before offset: Int) -> Int {
     var start = offset
     while start > 0, text[start - 1] != 0x0A { start -= 1 }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A real Redis gets the words of a command.
+/// Remote execution: sends a command's words to a real Redis server.
 extension KeyValueSession: RemoteExecution {
   func relay(_ statement: Span<UInt8>, parameters: Parameters, to server: any RemoteServer)
     throws(EngineError) -> Outcome

@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// One client of the kv engine: a selected database, a protocol, perhaps a transaction,
-/// subscriptions, a wait.
+/// A client of the kv engine: its selected database, RESP version, transaction, subscriptions and
+/// blocked command.
 final class KeyValueSession: Session, Prompting, ImportExportSupport {
   let name: String
-  /// As CLIENT ID has it.
+  /// The ID that CLIENT ID returns.
   var id: Int64
   unowned let engine: KeyValueEngine
   var databaseIndex = 0
-  /// 2 or 3: set by HELLO.
+  /// The RESP version, 2 or 3. Set by HELLO.
   var protocolVersion = 2
   /// Set by CLIENT SETNAME and HELLO.
   var clientName: [UInt8] = []
@@ -18,29 +18,29 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
   var touchesKeys = true
   /// Commands since MULTI; nil outside of a transaction.
   var queuedCommands: [[[UInt8]]]?
-  /// A command could not be queued, so EXEC will refuse.
+  /// Whether a command failed to queue, so that EXEC will abort (`CLIENT_DIRTY_EXEC`).
   var isQueueBroken = false
   var watchedKeys: [KeyPlace] = []
-  /// A watched key was touched, so EXEC will do nothing.
+  /// Whether a watched key was modified, so that EXEC will run nothing (`CLIENT_DIRTY_CAS`).
   var isWatchBroken = false
   var channels: [[UInt8]] = []
   var patterns: [[UInt8]] = []
   var shardChannels: [[UInt8]] = []
-  /// What the session waits for.
+  /// The blocked command, if any.
   var wait: Wait?
-  /// While its blocked command is tried again: the key that got something.
+  /// The key that became ready, set while the blocked command is retried.
   var retriedKey: [UInt8]?
-  /// Set by a command that was tried again and still has nothing to answer.
+  /// Set by a retried command that must remain blocked.
   var isStillBlocked = false
-  /// While EXEC runs: nothing blocks.
+  /// True during EXEC, when blocking commands do not block.
   var isExecutingTransaction = false
-  /// The commands of scripts run here.
+  /// Whether this is the internal session that runs commands for scripts.
   var isScripted = false
-  /// It sees every command of the others.
+  /// Whether the session is in MONITOR mode and receives the commands of other clients.
   var isMonitoring = false {
     didSet { if isMonitoring != oldValue { engine.monitorCount += isMonitoring ? 1 : -1 } }
   }
-  /// What CLIENT REPLY has asked for.
+  /// The reply suppression mode set by CLIENT REPLY.
   var silence = Silence.none
   /// Whether the server's role restricts this session. The experiments of `\prove` are exempt.
   var needsAdmission = false
@@ -53,7 +53,7 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
   /// Set by CLIENT TRACKING.
   var tracking: KeyTracking.Options?
   var splitter = WordSplitter()
-  /// What the last command did, for `\why`.
+  /// The trace of the last command, for `\why`.
   var lastTrace = Trace()
 
   init(name: String, id: Int64, engine: KeyValueEngine) {
@@ -113,9 +113,9 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
     return isUseful ? offset : min(text.count, max(offset, 4096))
   }
 
-  /// The second word of a command in either form, and where the command ends. Quotes are not looked
-  /// at: a wrong guess only fetches memory that nobody needs.
-  /// - Returns: nil if the command is not whole.
+  /// Returns the second word of an inline or RESP command, and the command's end offset. Quotes are
+  /// ignored, because a wrong key only causes a useless prefetch.
+  /// - Returns: nil if the command is incomplete.
   private static func key(ofCommandAt start: Int, in text: Word) -> (key: Word, end: Int)? {
     let rest = Word(rebasing: text[start...])
     var reader = ProtocolReader(rest)
@@ -138,10 +138,10 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
 
   func close() { engine.closeSession(self) }
 
-  /// A command could not be queued: EXEC will refuse.
+  /// Marks the open transaction so that EXEC aborts, after a command failed to queue.
   func breakQueue() { if queuedCommands != nil { isQueueBroken = true } }
 
-  /// A reply with the nulls of the session's protocol: RESP3 has one for all.
+  /// Adapts the nulls in a reply to the session's protocol. RESP3 has a single null type.
   @inline(__always)
   func inProtocol(_ reply: Reply) -> Reply {
     protocolVersion == 2 ? reply : Self.withOneNull(reply)
@@ -157,7 +157,7 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
     }
   }
 
-  /// Sends something without being asked.
+  /// Sends an out-of-band push message to the client.
   func push(_ elements: [Reply]) {
     engine.events.append(
       .reply(protocolVersion == 3 ? .push(elements) : .array(elements)), to: name)
@@ -211,7 +211,8 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
     return try engine.execute(words, for: self)
   }
 
-  /// The words of a statement, valid until the next one is split; nil if it has none.
+  /// Splits a statement into words, which are valid until the next split. Returns nil if there are
+  /// none.
   @inline(__always)
   func words(of text: Word) throws(EngineError) -> Words? {
     guard let start = Self.statementStart(text) else { return nil }
@@ -241,7 +242,7 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
     return .statement(byteCount: end + 1)
   }
 
-  /// Where the first statement begins; nil if there are only blanks and comments.
+  /// The offset of the first statement, or nil if there is only whitespace and comments.
   @inline(__always)
   static func statementStart(_ text: Word) -> Int? {
     var start = 0

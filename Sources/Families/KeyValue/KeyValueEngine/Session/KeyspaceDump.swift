@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// `\dump`: all that an engine holds as the commands that make it again, here or in Redis.
+/// Implements `\dump`: the commands that recreate an engine's data, in Loupe or in Redis.
 ///
-/// Keys come in the order of their bytes, so two engines that hold the same give the same text, up
-/// to the order of what has none (sets and hashes).
+/// Keys are sorted bytewise, so engines with equal data produce equal output, except for the
+/// element order of sets and hashes.
 final class KeyspaceDump: RowSource {
   private static let batchKeyCount = 256
 
@@ -14,7 +14,7 @@ final class KeyspaceDump: RowSource {
   private let keyspace: Keyspace
   private let nowMilliseconds: Int64
   private var places: ArraySlice<(database: Int, key: [UInt8])>
-  /// That of the last command.
+  /// The database selected by the last emitted command.
   private var database = 0
   private var hasBegun = false
 

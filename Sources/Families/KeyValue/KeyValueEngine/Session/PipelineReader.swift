@@ -6,10 +6,10 @@ import EngineAPI
 /// change the session. The words point into the input, and are valid until the next call.
 final class PipelineReader {
   struct Request {
-    /// In the ``CommandTable``.
+    /// The command's index in ``CommandTable``.
     let commandIndex: Int
     let words: Words
-    /// The offset in the input at which it ends.
+    /// The request's end offset in the input.
     let end: Int
   }
 
@@ -45,7 +45,7 @@ final class PipelineReader {
     return UnsafeBufferPointer(start: requests, count: requestCount)
   }
 
-  /// It takes the second word as the key, because a wrong guess only fetches unneeded memory.
+  /// Assumes that the second word is the key. A wrong guess only causes a useless prefetch.
   func prefetch(_ requests: UnsafeBufferPointer<Request>, in table: EntryTable) {
     guard requests.count > 1, table.count > EntryTable.cachedKeyCountMax else { return }
     var rest = requests.makeIterator()

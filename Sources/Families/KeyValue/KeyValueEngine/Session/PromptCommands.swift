@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// What the prompt knows of the commands: the manual, made ready for every key that is typed.
+/// The command manual, preprocessed for lookup on every keystroke.
 struct PromptCommands: Sendable {
-  /// Made when the first key is typed.
+  /// Built on the first keystroke.
   static let shared = PromptCommands()
 
-  /// Names are shorter; longer words aren't looked up.
+  /// An upper bound on command name length. Longer words are not looked up.
   private static let nameLengthMax = 32
 
   let pages: [ManualPage]
-  /// A page each.
+  /// The parsed syntax of each manual page.
   let syntaxes: [CommandSyntax]
-  /// Pages of the subcommands, a page each; empty for most.
+  /// The subcommand page indexes of each page; empty for most.
   let subcommands: [[Int]]
-  /// Pages of commands without those of subcommands, by name.
+  /// The page indexes of top-level commands, sorted by name.
   let commands: [Int]
 
   private init() {
@@ -34,27 +34,27 @@ struct PromptCommands: Sendable {
     self.commands = commands.sorted { [pages] in pages[$0].name < pages[$1].name }
   }
 
-  /// The page of a command in any case.
+  /// Looks up a command's page index, ignoring case.
   func command(_ word: Word) -> Int? {
     guard word.count <= Self.nameLengthMax else { return nil }
     return KeyValueManual.pageIndexes[word.text.uppercased()]
   }
 
-  /// The page of a command's subcommand in any case.
+  /// Looks up a subcommand's page index, ignoring case.
   func subcommand(_ word: Word, of container: Int) -> Int? {
     guard word.count <= Self.nameLengthMax else { return nil }
     return KeyValueManual.pageIndexes[pages[container].name + " " + word.text.uppercased()]
   }
 
-  /// The name of a subcommand without that of its command.
+  /// A page's name without the container command prefix.
   func subcommandName(_ page: Int) -> String {
     let name = pages[page].name
     return name.firstIndex(of: " ").map { String(name[name.index(after: $0)...]) } ?? name
   }
 
-  /// The page that tells about the words of a line, and how many of them are its name.
+  /// The manual page for a command line, and the number of words in the command name.
   ///
-  /// A container whose second word is missing or unknown has one word.
+  /// A container command with a missing or unknown subcommand counts as one word.
   func page(of words: ArraySlice<Word>) -> (page: Int, wordCount: Int)? {
     guard let first = words.first, let container = command(first) else { return nil }
     guard !subcommands[container].isEmpty, let second = words.dropFirst().first,
@@ -63,7 +63,7 @@ struct PromptCommands: Sendable {
     return (page, 2)
   }
 
-  /// What TYPE answers for the values that a group of commands is for; nil if they take any.
+  /// The TYPE name of the values that a page's command group operates on, or nil for any type.
   func valueType(ofPage page: Int) -> String? {
     switch pages[page].group {
     case "string", "bitmap", "hyperloglog": "string"

@@ -1,22 +1,23 @@
 import EngineAPI
 
-/// Colours for a text of commands, a line each.
+/// Syntax highlighting for commands, one per line.
 ///
-/// Commands, subcommands and options are keywords, keys are identifiers; quoted words and numbers
-/// are told by how they look. An unknown command is an error once a blank stands behind it.
+/// Commands, subcommands and options are keywords, and keys are identifiers. Quoted strings and
+/// numbers are recognized lexically. An unknown command is marked as an error once whitespace
+/// follows it.
 ///
 /// - Complexity: O(n) in the bytes of the text.
 struct PromptTokenizer {
   private let text: Word
   private let commands = PromptCommands.shared
   private var tokens: [Token] = []
-  /// The words of a line; kept from line to line for their memory.
+  /// The words of the current line. The arrays are reused to avoid allocation.
   private var parts: [PromptWord] = []
   private var words: [Word] = []
 
   static func tokens(in text: Word) -> [Token] {
     var tokenizer = PromptTokenizer(text: text)
-    // A text in the protocol's own form has no words.
+    // Raw RESP input is not highlighted.
     if text.first == UInt8(ascii: "*") { return [] }
     var start = 0
     while start < text.count {
@@ -57,8 +58,8 @@ struct PromptTokenizer {
     words.append(Word(rebasing: text[part.range]))
   }
 
-  /// The command's name, with that of its subcommand.
-  /// - Returns: how many words that is; 0 for an unknown command.
+  /// Adds tokens for the command name and its subcommand.
+  /// - Returns: the number of words in the name, or 0 for an unknown command.
   private mutating func addName() -> Int {
     let range = parts[0].range
     guard let command = commands.command(words[0]) else {
@@ -91,7 +92,7 @@ struct PromptTokenizer {
     }
   }
 
-  /// `-12`, `1.5`, `.5`, `2e10`.
+  /// Whether a word is a number such as `-12`, `1.5`, `.5` or `2e10`.
   private static func isNumber(_ word: Word) -> Bool {
     var index = 0
     if word[0] == UInt8(ascii: "-") || word[0] == UInt8(ascii: "+") { index = 1 }

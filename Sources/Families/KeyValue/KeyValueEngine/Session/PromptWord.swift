@@ -1,25 +1,26 @@
 import EngineAPI
 
-/// A word of a line as it is being typed: where it is, and whether its quotes are in order.
+/// A word in a partially typed line: its range and its quoting state.
 ///
-/// Unlike ``WordSplitter`` this never refuses a line: an open quote reaches to the end of the line.
+/// Unlike ``WordSplitter``, this never rejects a line: an unclosed quote extends to the end of the
+/// line.
 struct PromptWord {
-  /// With the quotes, in bytes of the text.
+  /// The word's byte range in the text, including quotes.
   var range: Range<Int>
-  /// Where the first quote is; nil if there is none.
+  /// The offset of the first quote, or nil if the word is unquoted.
   var quoteOffset: Int?
-  /// The last quote is not closed yet.
+  /// Whether the last quote is still unclosed.
   var isOpen = false
-  /// Something stands right behind a closing quote.
+  /// Whether a character directly follows a closing quote.
   var isBroken = false
 
   var isQuoted: Bool { quoteOffset != nil }
 
   /// Reads the next word of a line.
   /// - Parameters:
-  ///   - offset: where to look; moved behind the word.
-  ///   - end: of the line.
-  /// - Returns: nil if there are only blanks left.
+  ///   - offset: the start offset, which is advanced past the word.
+  ///   - end: the end offset of the line.
+  /// - Returns: nil if only whitespace remains.
   static func next(in text: Word, from offset: inout Int, end: Int) -> PromptWord? {
     while offset < end, ASCII.isSpace(text[offset]) { offset += 1 }
     guard offset < end else { return nil }
@@ -36,7 +37,7 @@ struct PromptWord {
     return word
   }
 
-  /// All words of a line, and where they are.
+  /// Splits a line into words.
   static func all(in text: Word, line: Range<Int>) -> [PromptWord] {
     var words: [PromptWord] = []
     var offset = line.lowerBound
@@ -44,7 +45,7 @@ struct PromptWord {
     return words
   }
 
-  /// The word as it will be read, without its quotes.
+  /// The word's bytes after removing quotes and resolving escapes.
   func content(in text: Word) -> [UInt8] {
     guard let quoteOffset else { return Array(text[range]) }
     var bytes = Array(text[range.lowerBound..<quoteOffset])
@@ -79,7 +80,7 @@ struct PromptWord {
     isOpen = true
   }
 
-  /// What an escape in double quotes stands for; `index` is behind the backslash.
+  /// Decodes an escape sequence inside double quotes. `index` points after the backslash.
   private static func unescaped(_ text: Word, from index: inout Int, end: Int) -> UInt8 {
     let byte = text[index]
     index += 1

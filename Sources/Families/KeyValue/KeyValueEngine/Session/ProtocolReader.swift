@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Reads requests in RESP, as `redis-cli --pipe` takes them: arrays of bulk strings.
+/// Parses RESP requests (arrays of bulk strings), the input format of `redis-cli --pipe`.
 struct ProtocolReader {
-  /// As in Redis: `proto-max-bulk-len` and the bound on the words of a request.
+  /// Redis's limits: `proto-max-bulk-len` and the maximum number of arguments in a request.
   static let bulkSizeMax = 512 << 20
   static let wordCountMax = 1 << 20
 
@@ -11,7 +11,7 @@ struct ProtocolReader {
 
   init(_ text: Word) { self.text = text }
 
-  /// The number behind a type byte, up to the end of the line.
+  /// Parses a header line: a type byte followed by a count or length.
   @inline(__always)
   mutating func header(_ type: UInt8) -> Int? {
     guard offset &+ 1 < text.count, text[offset] == type else { return nil }
@@ -45,7 +45,7 @@ struct ProtocolReader {
     return isNegative ? -1 : number
   }
 
-  /// A bulk string with its line end.
+  /// Parses a bulk string and its line terminator.
   @inline(__always)
   mutating func bulk(requiresCRLF: Bool = false) -> Word? {
     guard let size = header(UInt8(ascii: "$")), size >= 0, size < text.count &- offset,
@@ -59,7 +59,7 @@ struct ProtocolReader {
     return word
   }
 
-  /// Where a request that begins at the start of a text ends.
+  /// Finds the end of the request at the start of `text`.
   static func extent(of text: Word, isAtEnd: Bool) -> StatementExtent {
     var reader = ProtocolReader(text)
     guard let count = reader.header(UInt8(ascii: "*")), count <= wordCountMax else {
@@ -71,8 +71,8 @@ struct ProtocolReader {
     return .statement(byteCount: reader.offset)
   }
 
-  /// What can't be read as a request yet is waited for; at the end of the text its first line is a
-  /// statement, which will be refused.
+  /// An unparsable request waits for more input. At the end of the input, its first line becomes a
+  /// statement, which will be rejected.
   private static func unfinished(_ text: Word, _ isAtEnd: Bool) -> StatementExtent {
     guard isAtEnd else { return .incomplete }
     let end = ByteSearch.firstIndex(of: 0x0A, in: text)

@@ -1,7 +1,8 @@
 import EngineAPI
 
 extension QuotedBytes {
-  /// As it may be typed: as it is where it needs no quotes (`cart:42`, `漢`), else in quotes.
+  /// Formats bytes as a command argument, quoting only when necessary (`cart:42` and `漢` need no
+  /// quotes).
   static func plain(_ bytes: [UInt8]) -> String {
     guard let text = String(validating: bytes, as: UTF8.self), !text.isEmpty,
       text.unicodeScalars.allSatisfy(isPlain)
@@ -9,7 +10,7 @@ extension QuotedBytes {
     return text
   }
 
-  /// Whether a character shows, and separates no words.
+  /// Whether a character is visible and needs no quoting.
   private static func isPlain(_ scalar: Unicode.Scalar) -> Bool {
     if scalar.isASCII {
       return scalar.value > 0x20 && scalar != "\"" && scalar != "'" && scalar != "\u{7F}"
@@ -22,7 +23,7 @@ extension QuotedBytes {
     }
   }
 
-  /// Short enough to stand in a sentence.
+  /// Truncates text to 30 characters for use in a message.
   static func short(_ text: String) -> String {
     text.count > 30 ? text.prefix(29) + "…" : text
   }

@@ -1,29 +1,30 @@
-/// A walk over a command's syntax along the words that have been typed: what each of them is, and
-/// what may still come.
+/// Matches typed words against a command's syntax, to classify each word and determine what may
+/// follow.
 ///
-/// Options that stand side by side may be given in any order, each once. Nothing is ever taken
-/// back: a word that is an option's name is taken for it, otherwise for the next value. That is how
-/// Redis reads commands too, but for values that look like options.
+/// Adjacent options may appear in any order, each at most once. There is no backtracking: a word
+/// that equals an option name is matched as that option, and otherwise as the next value. Redis
+/// parses commands the same way, except for values that look like options.
 ///
-/// **Source:** the matching of redis-cli's hints since 7.2, `matchArgs` in redis-cli.c.
+/// **Source:** redis-cli's hint matching since 7.2, `matchArgs` in redis-cli.c.
 struct SyntaxWalk {
-  /// What a word is.
+  /// The syntactic role of a word.
   enum Role: UInt8 {
     case option, key, value
   }
 
   let syntax: CommandSyntax
   private let words: ArraySlice<Word>
-  /// The text is whole: `[key ...]` leaves over the words that must follow it.
+  /// Whether the command is complete, so that `[key ...]` must leave words for the required
+  /// arguments after it.
   private let isComplete: Bool
   private var position: Int
-  /// Keys still to come, once the word before them has said how many there are.
+  /// The number of keys still expected after a `numkeys` argument.
   private var keysLeft: Int?
-  /// Of the words, from the first on; fewer than words after a mismatch.
+  /// The role of each matched word. Shorter than `words` after a mismatch.
   private(set) var roles: [Role] = []
-  /// What may still come, in order.
+  /// The syntax nodes that may still follow, in order.
   private(set) var rest: [Int] = []
-  /// A word did not fit.
+  /// Whether a word failed to match the syntax.
   private(set) var isMismatch = false
 
   init(_ syntax: CommandSyntax, _ words: ArraySlice<Word>, isComplete: Bool) {
@@ -36,10 +37,10 @@ struct SyntaxWalk {
     if position < words.endIndex { isMismatch = true }
   }
 
-  /// The syntax of what may still come.
+  /// The remaining syntax, as hint text.
   var restText: String { rest.map(syntax.string).joined(separator: " ") }
 
-  /// The literals and arguments that the next word can be.
+  /// The literal and argument nodes that can match the next word.
   var expected: [Int] {
     var beginnings: [Int] = []
     for node in rest {
@@ -51,7 +52,7 @@ struct SyntaxWalk {
 
   private var isAtEnd: Bool { position == words.endIndex }
 
-  /// Walks over siblings.
+  /// Matches a node and its later siblings.
   private mutating func walkSequence(from first: Int) {
     var node = first
     while node >= 0, !isMismatch {
@@ -64,7 +65,7 @@ struct SyntaxWalk {
     }
   }
 
-  /// Walks over one node. There is a word.
+  /// Matches one node. At least one word must remain.
   private mutating func walk(_ node: Int) {
     let word = words[position]
     switch syntax.nodes[node].kind {
@@ -74,7 +75,7 @@ struct SyntaxWalk {
     case .sequence: walkSequence(from: syntax.nodes[node].firstChild)
     case .optional, .repeated: walkSequence(from: syntax.nodes[node].firstChild)
     case .choice:
-      // An alternative is one node: its siblings are the other alternatives.
+      // Match only the chosen node, because its siblings are the other alternatives.
       if let node = alternative(of: node, for: word) { walk(node) } else { isMismatch = true }
     }
   }
@@ -106,14 +107,14 @@ struct SyntaxWalk {
 
   // MARK: - Options
 
-  /// Walks over options that stand side by side, in the order in which they were typed.
-  /// - Returns: the sibling behind them, -1 if there is none.
+  /// Matches a run of adjacent options, in the order they were typed.
+  /// - Returns: the sibling after the options, or -1.
   private mutating func walkOptions(from first: Int) -> Int {
     var follower = first
     while follower >= 0, syntax.isOptional(follower) {
       follower = syntax.nodes[follower].nextSibling
     }
-    // A bit an option, from the first on.
+    // A bit mask of the options already matched.
     var used: UInt64 = 0
     while !isAtEnd, !isMismatch {
       guard let (node, bit) = option(from: first, to: follower, used) else { break }
@@ -133,10 +134,10 @@ struct SyntaxWalk {
     return follower
   }
 
-  /// The first node inside of brackets, to be walked over with its siblings.
+  /// The first node inside a bracketed group.
   private func inner(_ node: Int) -> Int { syntax.nodes[node].firstChild }
 
-  /// The unused option that the next word begins.
+  /// Finds the unused option that starts with the next word.
   private func option(from first: Int, to follower: Int, _ used: UInt64) -> (Int, UInt64)? {
     let word = words[position]
     var withArgument: (Int, UInt64)?
@@ -154,14 +155,14 @@ struct SyntaxWalk {
     return withArgument
   }
 
-  /// Whether a word that names no option may be the first value of one.
+  /// Whether a word that is not an option name can be the first value of the optional `node`.
   private func mayTake(_ node: Int, before follower: Int) -> Bool {
     guard syntax.beginsWithArgument(node), mayRepeat(node) else { return false }
     if follower < 0 || syntax.nodes[node].kind == .repeated && !isComplete { return true }
     return words.endIndex - position > syntax.wordCountMin(from: follower)
   }
 
-  /// Whether `[key ...]` may go on: not if all keys that were announced are there.
+  /// Whether `[key ...]` can repeat. False once `numkeys` keys have been matched.
   private func mayRepeat(_ node: Int) -> Bool {
     guard let keysLeft, syntax.nodes[node].kind == .repeated, syntax.nodes[inner(node)].isKey
     else { return true }

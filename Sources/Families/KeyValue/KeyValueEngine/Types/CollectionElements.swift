@@ -1,6 +1,6 @@
-/// What commands that take any collection ask of it.
+/// Operations common to all collection types.
 extension Entry {
-  /// Calls for each element of a list, set or sorted set, in its own order.
+  /// Calls `body` for each element of a list, set or sorted set, in storage order.
   func forEachElement(_ body: (Word) -> Void) {
     switch kind {
     case .quickList: QuickList(payload: payload).visit(body)
@@ -12,8 +12,8 @@ extension Entry {
     }
   }
 
-  /// A deep copy of the value of a collection, as the payload of an entry of the same kind.
-  /// - Parameter seed: of the tables of sets and hashes, which should differ from key to key.
+  /// Deep-copies a collection and returns the payload for an entry of the same kind.
+  /// - Parameter seed: the hash seed for set and hash tables, which should differ between keys.
   func copyCollection(_ heap: Heap, seed: UInt64) -> UInt64 {
     switch kind {
     case .quickList: QuickList(payload: payload).copy(heap: heap).payload

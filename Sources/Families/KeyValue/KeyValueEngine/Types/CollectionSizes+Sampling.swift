@@ -1,19 +1,20 @@
 import EngineAPI
 
-/// What large values take, reckoned from a few of their elements: MEMORY USAGE must not walk a key.
+/// Estimates the size of large values from a sample of their elements, so that MEMORY USAGE does
+/// not traverse the whole value.
 ///
 /// **Source:** Redis, object.c, objectComputeSize.
 extension Entry {
-  /// Values with at most so many elements are counted exactly.
+  /// Values with at most this many elements are measured exactly.
   private static let countedMax = 128
-  /// Elements that MEMORY USAGE looks at unless it is told.
+  /// The default SAMPLES count of MEMORY USAGE.
   static let sampleCountDefault = 5
 
-  /// What MEMORY USAGE answers, and what every view and `\why` show.
+  /// The size that MEMORY USAGE returns, also shown by views and `\why`.
   var usageBytes: Int { memoryBytes(sampleCount: Self.sampleCountDefault) }
 
-  /// The key with its value, as ``memoryBytes``.
-  /// - Parameter sampleCount: elements to look at; 0 for all.
+  /// Estimates ``memoryBytes``, the size of the key and its value.
+  /// - Parameter sampleCount: the number of elements to sample, or 0 for all.
   /// - Complexity: O(sampleCount).
   func memoryBytes(sampleCount: Int) -> Int {
     guard sampleCount > 0, elementCount > max(Self.countedMax, sampleCount) else {
@@ -39,7 +40,7 @@ extension Entry {
 }
 
 extension EntryTable {
-  /// Slots and entries, these reckoned from some that are drawn; the same every time.
+  /// The size of the slots, plus an estimate for the entries from a deterministic random sample.
   fileprivate func sizeBytes(sampleCount: Int) -> Int {
     var random = SeededRandom(seed: 0)
     var sampled = 0

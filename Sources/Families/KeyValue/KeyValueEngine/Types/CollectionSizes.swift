@@ -1,5 +1,5 @@
 extension Entry {
-  /// What the value of a list, set, hash, sorted set or stream takes, counted exactly.
+  /// The exact memory usage of a list, set, hash, sorted set or stream.
   var collectionSizeBytes: Int {
     switch kind {
     case .quickList: QuickList(payload: payload).sizeBytes
@@ -13,7 +13,7 @@ extension Entry {
     }
   }
 
-  /// Elements of a list, set, hash (fields), sorted set or stream.
+  /// The number of elements in a list, set, sorted set or stream, or of fields in a hash.
   var elementCount: Int {
     switch kind {
     case .quickList: QuickList(payload: payload).count

@@ -1,5 +1,5 @@
 extension Entry {
-  /// Frees what the payload points to.
+  /// Frees the memory that the payload points to.
   func freeValue(_ heap: Heap) {
     switch kind {
     case .none, .score, .inlineString, .integerString: break
@@ -11,7 +11,7 @@ extension Entry {
   @inline(__always)
   var isHash: Bool { kind == .packedHash || kind == .tableHash || kind == .expiringHash }
 
-  /// What TYPE answers.
+  /// The type name that TYPE returns.
   var typeName: String {
     switch kind {
     case .none, .score, .inlineString, .blobString, .integerString: "string"
@@ -23,8 +23,8 @@ extension Entry {
     }
   }
 
-  /// What OBJECT ENCODING answers, in the words of Redis 7.0. Where Loupe's structure is another
-  /// one (a B+tree under `skiplist`), `\view kv.encoding` says so.
+  /// The name that OBJECT ENCODING returns in Redis 7.0. Where Loupe uses a different structure (a
+  /// B+tree for `skiplist`), `\view kv.encoding` says so.
   var encodingName: String {
     switch kind {
     case .none, .score, .inlineString: "embstr"

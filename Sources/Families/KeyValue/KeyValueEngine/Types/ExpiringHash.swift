@@ -29,7 +29,7 @@ struct ExpiringHash {
 
   init(payload: UInt64) { fields = TableValue(payload: payload) }
 
-  /// Takes over a table in which no field has an expiry.
+  /// Takes ownership of a table in which no field has an expiry.
   init(taking table: TableValue, heap: Heap) {
     let memory = heap.allocate(Self.sizeBytes)
     memory.initializeMemory(as: EntryTable.self, to: table.table.move())
@@ -38,7 +38,7 @@ struct ExpiringHash {
     self.init(payload: UInt64(UInt(bitPattern: memory)))
   }
 
-  /// Takes over a table that was copied or decoded with its expiration times.
+  /// Takes ownership of a table that was copied or decoded with its expiration times.
   init(scheduling table: TableValue, heap: Heap) {
     self.init(taking: table, heap: heap)
     for field in fields.table.pointee.entries where field.hasExpiry { queue.insert(field) }
@@ -58,7 +58,7 @@ struct ExpiringHash {
     nonmutating _modify { yield &schedule.pointee.queue }
   }
 
-  /// Its position in the database's ``ExpiringHashQueue``.
+  /// The hash's position in the database's ``ExpiringHashQueue``.
   var queueIndex: Int {
     get { schedule.pointee.index }
     nonmutating set { schedule.pointee.index = newValue }
@@ -67,7 +67,7 @@ struct ExpiringHash {
   /// When the next field expires.
   var nextExpiry: Int64 { queue.first?.expiry ?? .max }
 
-  /// The memory that it takes beyond that of its ``TableValue``.
+  /// The memory used in addition to that of the ``TableValue``.
   var extraSizeBytes: Int {
     Heap.chunkSize(of: Self.sizeBytes) - Heap.chunkSize(of: MemoryLayout<EntryTable>.size)
       + queue.count * 8

@@ -1,7 +1,7 @@
 import EngineAPI
 import Geo
 
-/// What is searched around a place: a circle, or a box along the parallels.
+/// The search area of a geo query: a circle, or a box aligned with the parallels.
 struct GeoShape {
   enum Extent {
     case radius(Double)
@@ -9,13 +9,13 @@ struct GeoShape {
   }
 
   var center = GeoPoint(longitude: 0, latitude: 0)
-  /// In ``unitMeters``.
+  /// The radius or box size, in units of ``unitMeters``.
   var extent = Extent.radius(0)
   var unitMeters = 1.0
 
   private static let mercatorMaximumMeters = 20037726.37
 
-  /// The distance of a place from the center in meters; nil if it is not in the shape.
+  /// A point's distance from the center in meters, or nil if it is outside the shape.
   func distance(of point: GeoPoint) -> Double? {
     switch extent {
     case .radius(let radius):
@@ -29,8 +29,8 @@ struct GeoShape {
     }
   }
 
-  /// The rectangles that cover the shape: the one with the center and those of its eight neighbours
-  /// that the shape can reach. The same one may be there more than once, next to itself or not.
+  /// The geohash cells that cover the shape: the center's cell and those of its eight neighbors
+  /// that the shape can overlap. The list may contain duplicates, not necessarily adjacent.
   var hashes: [GeoHash] {
     let bounds = bounds
     var step = stepEstimate
@@ -45,7 +45,7 @@ struct GeoShape {
     let north = skips && area.latitudes.upperBound > bounds.north ? 0 : 1
     let west = skips && area.longitudes.lowerBound < bounds.west ? 0 : -1
     let east = skips && area.longitudes.upperBound > bounds.east ? 0 : 1
-    // Redis's order: it decides what ANY finds first.
+    // Use Redis's neighbor order, which determines the matches that ANY returns.
     let directions = [
       (0, 0), (0, 1), (0, -1), (1, 0), (-1, 0), (1, 1), (-1, 1), (1, -1), (-1, -1),
     ]
@@ -54,7 +54,7 @@ struct GeoShape {
     }.map { hash.neighbor(east: $0, north: $1) }
   }
 
-  /// The box around the shape. Where it reaches over a pole, its west may lie east of its east.
+  /// The shape's bounding box. If it extends over a pole, `west` may be greater than `east`.
   private struct Bounds {
     var west: Double
     var east: Double
@@ -69,7 +69,7 @@ struct GeoShape {
       case .box(let width, let height): (unitMeters * (width / 2), unitMeters * (height / 2))
       }
     let latitudeDelta = GeoPoint.degrees(height / GeoPoint.earthRadiusMeters)
-    // The parallel that is nearer to a pole is the shorter one.
+    // Use the edge nearer to the pole, where a degree of longitude is shortest.
     let edge =
       center.latitude < 0 ? center.latitude - latitudeDelta : center.latitude + latitudeDelta
     let longitudeDelta = GeoPoint.degrees(
@@ -79,7 +79,7 @@ struct GeoShape {
       south: center.latitude - latitudeDelta, north: center.latitude + latitudeDelta)
   }
 
-  /// The finest step whose rectangles are not smaller than the shape.
+  /// The finest geohash precision whose cells are at least as large as the shape.
   private var stepEstimate: Int {
     var range: Double
     switch extent {
@@ -100,7 +100,7 @@ struct GeoShape {
     return min(max(step, 1), GeoHash.stepMax)
   }
 
-  /// Near the edge of a rectangle, the neighbours may not reach as far as the shape.
+  /// Whether the neighboring cells fail to cover the shape, which can happen near a cell's edge.
   private func isTooFine(_ hash: GeoHash, _ bounds: Bounds) -> Bool {
     let north = hash.neighbor(east: 0, north: 1).area
     let south = hash.neighbor(east: 0, north: -1).area

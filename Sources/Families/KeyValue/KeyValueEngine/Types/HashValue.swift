@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// The value of a hash behind an entry: a listpack of fields and values in turn while they are few
-/// and short, a table of entries otherwise; never back.
+/// A hash value. It is a listpack of alternating fields and values while they are few and short,
+/// and is then converted permanently to a hash table.
 ///
 ///     packedHash    [field│value│field│value]
-///     tableHash     field ─► inline: value behind the name, up to 128 bytes; else in a blob
+///     tableHash     field ─► value stored inline after the name, up to 128 bytes; else in a blob
 ///     expiringHash  the same table, in an ``ExpiringHash``
 ///
 /// **Source:** Redis, t_hash.c.
 struct HashValue {
-  /// Values up to here share one allocation with their field in a table.
+  /// In a table, values up to this size share an allocation with their field name.
   static let inlineValueSizeMax = 128
 
   let entry: Entry
@@ -31,7 +31,7 @@ struct HashValue {
 
   // MARK: - Reading
 
-  /// The value of a field. Valid until the hash is changed.
+  /// The value of a field, valid until the hash is modified.
   @inline(__always)
   func value(of field: Word) -> Word? {
     if entry.kind != .packedHash {
@@ -50,7 +50,7 @@ struct HashValue {
     entry.kind == .expiringHash ? table.pointee.find(field)?.expiry : nil
   }
 
-  /// The value in a field's entry.
+  /// The value stored in a field's table entry.
   @inline(__always)
   static func value(_ field: Entry) -> Word {
     field.kind == .inlineString ? field.inlineValue : Blob(payload: field.payload).bytes
@@ -70,7 +70,7 @@ struct HashValue {
     }
   }
 
-  /// A field drawn at random, with its value. The hash must not be empty.
+  /// A random field and its value. The hash must not be empty.
   func randomField(_ random: inout SeededRandom) -> (field: Word, value: Word) {
     let nothing = Word(start: nil, count: 0)
     if entry.kind != .packedHash {
@@ -82,9 +82,9 @@ struct HashValue {
     return (pack.element(at: offset), pack.element(at: pack.next(offset)))
   }
 
-  // MARK: - Changing
+  // MARK: - Mutation
 
-  /// Makes a table of the hash if one of the words is too long for a listpack.
+  /// Converts the hash to a table if any of the words is too long for a listpack.
   @inline(__always)
   func prepare(for words: Words) {
     guard entry.kind == .packedHash else { return }
@@ -94,7 +94,7 @@ struct HashValue {
     }
   }
 
-  /// Sets a field; neither word may be part of the hash.
+  /// Sets a field. Neither argument may point into the hash's own memory.
   /// - Returns: whether the field is new.
   @inline(__always)
   func set(_ field: Word, to value: Word, keepsExpiry: Bool = false) -> Bool {
@@ -116,7 +116,7 @@ struct HashValue {
     replace(present, with: Self.value(present), expiry: expiry, hash: hash)
   }
 
-  /// - Returns: whether the field was there.
+  /// - Returns: whether the field existed.
   func remove(_ field: Word) -> Bool {
     if entry.kind != .packedHash {
       guard let removed = table.pointee.remove(field, hash: table.pointee.hash(field)) else {
@@ -178,7 +178,7 @@ struct HashValue {
     present.free(heap)
   }
 
-  /// An entry for a field and its value.
+  /// Allocates a table entry for a field and its value.
   static func makeField(_ field: Word, _ value: Word, expiry: Int64? = nil, heap: Heap) -> Entry {
     let isInline = value.count <= inlineValueSizeMax
     let entry = Entry.make(

@@ -1,15 +1,16 @@
-/// A HyperLogLog in a string, bit for bit as Redis keeps it: 16,384 registers of 6 bits, error 0.81
-/// %.
+/// A HyperLogLog stored in a string, bit-compatible with Redis: 16,384 registers of 6 bits, with a
+/// standard error of 0.81%.
 ///
 /// | offset | size | field |
 /// | --- | --- | --- |
 /// | 0 | 4 | `HYLL` |
 /// | 4 | 1 | encoding: 0 dense, 1 sparse |
 /// | 5 | 3 | zero |
-/// | 8 | 8 | the last count, little-endian; bit 63: it is out of date |
+/// | 8 | 8 | cached cardinality, little-endian; bit 63 marks it stale |
 /// | 16 | … | registers |
 ///
-/// Dense registers are packed from the low bits of each byte up. Sparse ones are runs:
+/// Dense registers are packed starting at the low bits of each byte. Sparse registers are
+/// run-length encoded:
 ///
 /// | bits | meaning |
 /// | --- | --- |
@@ -25,16 +26,16 @@ enum HyperLogLog {
   static let registerCount = 16_384
   static let registerBits = 6
   static let denseSize = headerSize + registerCount * registerBits / 8
-  /// Hash bits behind the register's index.
+  /// The number of hash bits that remain after the register index.
   private static let suffixBits = 50
-  /// Sparse values go up to here.
+  /// The largest register value that the sparse encoding can store.
   static let sparseValueMax = 32
 
-  /// An empty sparse one.
+  /// An empty HyperLogLog in the sparse encoding.
   static let empty: [UInt8] =
     Array("HYLL".utf8) + [1, 0, 0, 0] + [0, 0, 0, 0, 0, 0, 0, 0x00] + [0x7F, 0xFF]
 
-  /// Whether a string can be one.
+  /// Whether a string has a valid HyperLogLog header and size.
   static func isValid(_ bytes: Word) -> Bool {
     guard bytes.count >= headerSize, bytes.starts(with: "HYLL".utf8), bytes[4] <= 1 else {
       return false
@@ -44,8 +45,8 @@ enum HyperLogLog {
 
   static func isDense(_ bytes: Word) -> Bool { bytes[4] == 0 }
 
-  /// The register that an element belongs to, and the value that it gives it: the place of the
-  /// first one bit.
+  /// An element's register index and value. The value is the position of the first 1 bit in its
+  /// hash.
   static func register(of element: Word) -> (index: Int, value: UInt8) {
     var hash = MurmurHash64A.hash(element, seed: 0xADC8_3B19)
     let index = Int(hash & UInt64(registerCount - 1))
@@ -55,7 +56,8 @@ enum HyperLogLog {
 
   // MARK: - Registers
 
-  /// All registers of a valid HyperLogLog; nil if its runs do not add up.
+  /// Decodes all registers. Returns nil if the sparse runs do not cover exactly `registerCount`
+  /// registers.
   static func registers(_ bytes: Word) -> [UInt8]? {
     var registers = [UInt8](repeating: 0, count: registerCount)
     if isDense(bytes) {
@@ -96,7 +98,7 @@ enum HyperLogLog {
     }
   }
 
-  /// A dense one with these registers.
+  /// Encodes registers as a dense HyperLogLog.
   static func dense(_ registers: [UInt8]) -> [UInt8] {
     var bytes = Array("HYLL".utf8) + [UInt8](repeating: 0, count: denseSize - 4)
     bytes.withUnsafeMutableBytes { buffer in
@@ -110,7 +112,7 @@ enum HyperLogLog {
 
   // MARK: - Estimating
 
-  /// How many different elements were added, about.
+  /// Estimates the number of distinct elements added.
   static func estimate(_ registers: [UInt8]) -> UInt64 {
     var histogram = [Int](repeating: 0, count: 64)
     for value in registers { histogram[Int(value)] += 1 }
@@ -151,13 +153,13 @@ enum HyperLogLog {
   }
 }
 
-/// One run of sparse registers.
+/// One run of the sparse encoding.
 struct SparseRun {
-  /// 0 for zero registers.
+  /// The value of each register in the run; 0 for a zero run.
   var value: UInt8
-  /// Registers.
+  /// The number of registers in the run.
   var count: Int
-  /// Bytes.
+  /// The encoded size in bytes.
   var size: Int
 
   init?(_ bytes: Word, at position: Int) {
@@ -173,7 +175,7 @@ struct SparseRun {
     }
   }
 
-  /// Appends the bytes of a run; zero runs take the shorter form that fits.
+  /// Encodes a run, using the shortest opcode for a zero run.
   static func append(value: UInt8, count: Int, to output: inout [UInt8]) {
     guard count > 0 else { return }
     if value > 0 {

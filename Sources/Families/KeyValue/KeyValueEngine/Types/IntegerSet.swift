@@ -1,12 +1,12 @@
-/// A small set of integers: sorted, all of the same width, in one blob.
+/// An intset: a small set of integers stored in one blob, sorted and all of the same width.
 ///
 ///     width 2:  [-5│3│7│900]      inserting 70000 ─►  width 4:  [-5│3│7│900│70000]
 ///
-/// The width (2, 4 or 8 bytes, kept in the blob's user count) is that of the widest integer ever
-/// put in.
+/// The width (2, 4 or 8 bytes, stored in the blob's user count) is that of the widest integer ever
+/// inserted.
 ///
 /// Invariants:
-/// 1. Integers are in ascending order, each once.
+/// 1. Integers are unique and in ascending order.
 /// 2. The blob's size is a multiple of the width.
 ///
 /// **Source:** Redis, intset.c.
@@ -31,13 +31,13 @@ struct IntegerSet {
     return copy
   }
 
-  /// Bytes an integer takes.
+  /// The size of each integer in bytes.
   var width: Int { blob.userCount }
 
   @inline(__always)
   var count: Int { blob.count >> width.trailingZeroBitCount }
 
-  /// The integer at a place in ascending order, `0 ..< count`.
+  /// The integer at `index` in ascending order.
   @inline(__always)
   subscript(index: Int) -> Int64 {
     switch width {
@@ -47,7 +47,7 @@ struct IntegerSet {
     }
   }
 
-  /// Calls with the digits of each integer, in ascending order.
+  /// Calls `body` with each integer as decimal text, in ascending order.
   func visit(_ body: (Word) -> Void) {
     for index in 0..<count { withDigits(self[index], body) }
   }
@@ -75,7 +75,7 @@ struct IntegerSet {
     return true
   }
 
-  /// - Returns: whether the integer was there.
+  /// - Returns: whether the integer was present.
   mutating func remove(_ value: Int64, heap: Heap) -> Bool {
     let place = firstIndex(notBelow: value)
     guard place < count, self[place] == value else { return false }

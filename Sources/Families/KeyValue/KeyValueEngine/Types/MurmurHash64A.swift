@@ -1,4 +1,4 @@
-/// The 64-bit Murmur hash that HyperLogLogs of Redis are made with.
+/// The 64-bit Murmur hash that Redis uses for HyperLogLogs.
 ///
 /// **Source:** Austin Appleby, MurmurHash2, 64-bit version; endian-neutral as in Redis.
 enum MurmurHash64A {

@@ -1,17 +1,18 @@
-/// Something with a name that stands in a ``NameList``.
+/// An element of a ``NameList``, identified by its name.
 protocol Named {
   var name: Blob { get }
 }
 
-/// A few things in raw memory, by name: the groups of a stream, the consumers of a group.
+/// A small sorted array of pointers to named elements, used for a stream's groups and a group's
+/// consumers.
 ///
-/// Invariant: names ascend as `memcmp` orders them, and none is there twice.
+/// Invariant: names are unique and in ascending `memcmp` order.
 struct NameList<Element: Named> {
   private var memory: UnsafeMutablePointer<UnsafeMutablePointer<Element>>?
   private(set) var count = 0
   private var capacity = 0
 
-  /// Frees the list, not the elements.
+  /// Frees the list, but not its elements.
   func destroy(_ heap: Heap) {
     if let memory { heap.free(UnsafeMutableRawPointer(memory), size: capacity * 8) }
   }
@@ -19,7 +20,7 @@ struct NameList<Element: Named> {
   var sizeBytes: Int { capacity == 0 ? 0 : Heap.chunkSize(of: capacity * 8) }
 
   subscript(index: Int) -> UnsafeMutablePointer<Element> {
-    // Callers ask only for elements that there are.
+    // Callers pass only valid indexes, so `memory` is not nil.
     memory.unsafelyUnwrapped[index]
   }
 
@@ -45,7 +46,7 @@ struct NameList<Element: Named> {
     return (low, false)
   }
 
-  /// Puts in an element, which the list's owner will free; its name must not be there.
+  /// Inserts an element whose name is not in the list. The list's owner must free it.
   mutating func insert(_ element: UnsafeMutablePointer<Element>, heap: Heap) {
     let index = place(of: element.pointee.name.bytes).index
     if count == capacity {

@@ -1,10 +1,10 @@
-/// An entry that was delivered to a consumer and is not acknowledged yet: in the list of its group
-/// and in that of its consumer.
+/// A stream entry that was delivered but not yet acknowledged. It is in the pending entries list
+/// (PEL) of both its group and its consumer.
 ///
 /// | offset | size | field |
 /// | --- | --- | --- |
-/// | 0 | 8 | when it was last delivered, milliseconds since 1970 |
-/// | 8 | 8 | how often |
+/// | 0 | 8 | last delivery time, in milliseconds since the Unix epoch |
+/// | 8 | 8 | delivery count |
 /// | 16 | 8 | the ``StreamConsumer`` |
 struct PendingEntry: Equatable {
   let base: UnsafeMutableRawPointer
@@ -45,13 +45,13 @@ struct PendingEntry: Equatable {
   }
 }
 
-/// Pending entries by ID: nodes of a few dozen under a ``StreamIndex``.
+/// A pending entries list (PEL), ordered by ID. It consists of nodes of up to 32 entries, indexed
+/// by a ``StreamIndex``.
 ///
-/// A node is raw memory: 8 bytes of count, then so many IDs with the addresses of their
-/// ``PendingEntry``s.
+/// A node is raw memory: an 8-byte count, then that many pairs of ID and ``PendingEntry`` address.
 ///
 /// Invariants:
-/// 1. IDs ascend strictly within a node, and from node to node.
+/// 1. IDs are strictly ascending, within and across nodes.
 /// 2. No node is empty.
 /// 3. `count` is the number of entries in all nodes.
 struct PendingList {
@@ -73,7 +73,7 @@ struct PendingList {
 
     var items: UnsafeMutablePointer<Item> { (base + 8).assumingMemoryBound(to: Item.self) }
 
-    /// How many items are below an ID.
+    /// The index of the first item whose ID is at least `id`.
     func place(of id: StreamID) -> Int {
       if count > 0, items[count - 1].id < id { return count }
       var low = 0
@@ -104,7 +104,7 @@ struct PendingList {
 
   init(heap: Heap) { index = StreamIndex(heap: heap) }
 
-  /// Frees the list, not the entries.
+  /// Frees the list, but not its entries.
   func destroy() {
     for place in 0..<index.count { index.heap.free(index[place].node, size: Node.size) }
     index.destroy()
@@ -119,7 +119,7 @@ struct PendingList {
     return found.entry
   }
 
-  /// The first entry whose ID is not below this one.
+  /// The first entry whose ID is at least `id`.
   func first(from id: StreamID) -> (id: StreamID, entry: PendingEntry)? {
     var slot = index.indexOfNode(for: id) ?? 0
     guard slot < index.count else { return nil }
@@ -137,7 +137,7 @@ struct PendingList {
     return node.items[node.count - 1].id
   }
 
-  /// Calls for all entries, in order. The list must not change meanwhile.
+  /// Calls `body` for each entry in ID order. `body` must not modify the list.
   func forEach(_ body: (StreamID, PendingEntry) -> Void) {
     for slot in 0..<index.count {
       let node = node(slot)
@@ -147,9 +147,9 @@ struct PendingList {
 
   private func node(_ slot: Int) -> Node { Node(base: index[slot].node) }
 
-  // MARK: - Changing
+  // MARK: - Mutation
 
-  /// Puts in an entry whose ID is not in the list.
+  /// Inserts an entry. Its ID must not already be in the list.
   mutating func insert(_ id: StreamID, _ entry: PendingEntry) {
     count += 1
     guard index.count > 0 else {
@@ -171,7 +171,7 @@ struct PendingList {
     if id < index[slot].firstID { index[slot].firstID = id }
   }
 
-  /// Takes an entry out; nil if it is not there. The entry is the caller's.
+  /// Removes an entry and transfers ownership to the caller. Returns nil if it is absent.
   @discardableResult
   mutating func remove(_ id: StreamID) -> PendingEntry? {
     guard let slot = index.indexOfNode(for: id) else { return nil }

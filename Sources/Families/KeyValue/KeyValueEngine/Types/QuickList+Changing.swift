@@ -1,7 +1,6 @@
-/// Putting elements in and taking them out. A `word` that is put in must not be part of the list
-/// itself.
+/// Insertion and removal. An inserted `word` must not point into the list's own memory.
 extension QuickList {
-  // MARK: - Ends
+  // MARK: - Head and tail
 
   @inline(__always)
   func append(_ word: Word, limit: NodeLimit, heap: Heap) {
@@ -29,7 +28,7 @@ extension QuickList {
     link(Node.make(word, heap: heap), after: nil)
   }
 
-  // MARK: - Anywhere
+  // MARK: - Arbitrary positions
 
   func insert(_ word: Word, before position: Position, limit: NodeLimit, heap: Heap) {
     header.pointee.count += 1
@@ -69,8 +68,8 @@ extension QuickList {
     }
   }
 
-  /// Takes an element out.
-  /// - Returns: the one that stood behind it.
+  /// Removes an element.
+  /// - Returns: the position of the following element.
   @discardableResult
   func remove(_ position: Position, heap: Heap) -> Position? {
     let node = position.node
@@ -86,7 +85,7 @@ extension QuickList {
     return node.next.map { Position(node: $0, offset: 0) }
   }
 
-  /// Takes out `count` elements from an index on; there must be so many.
+  /// Removes `count` elements starting at `index`. The range must be in bounds.
   func removeRange(from index: Int, count removedCount: Int, heap: Heap) {
     guard removedCount > 0, var (node, indexInNode) = locate(index) else { return }
     header.pointee.count -= removedCount
@@ -114,8 +113,7 @@ extension QuickList {
 
   // MARK: - Nodes
 
-  /// Puts an element at the end of one node, at the start of the next, or in a new node between
-  /// them.
+  /// Appends an element to `left`, prepends it to `right`, or puts it in a new node between them.
   private func put(
     _ word: Word, between left: Node?, and right: Node?, _ limit: NodeLimit, _ heap: Heap
   ) {
@@ -135,7 +133,7 @@ extension QuickList {
     return right
   }
 
-  /// Moves the elements of a node to the one before it, if they fit there.
+  /// Merges `right` into `left` if the result is within the node limit.
   private func merge(_ left: Node, _ right: Node, _ limit: NodeLimit, _ heap: Heap) {
     guard left.pack.sizeBytes + right.pack.sizeBytes <= limit.sizeBytesMax,
       left.pack.count + right.pack.count <= limit.countMax

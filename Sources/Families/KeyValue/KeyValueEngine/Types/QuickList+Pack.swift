@@ -1,6 +1,6 @@
-/// What lists, hashes and their copies ask of a listpack beyond single elements.
+/// Bulk listpack operations used by lists and hashes.
 extension Listpack {
-  /// What an element takes.
+  /// The encoded size of an element in bytes.
   @inline(__always)
   static func sizeBytes(of word: Word) -> Int {
     let front = (word.count < 254 ? 1 : 5) + word.count
@@ -18,14 +18,14 @@ extension Listpack {
     blob.userCount += other.blob.userCount
   }
 
-  /// Takes out the elements from one offset up to another.
-  /// - Parameter count: how many these are.
+  /// Removes the elements in a byte range.
+  /// - Parameter count: the number of elements in the range.
   mutating func removeRange(_ range: Range<Int>, count: Int, heap: Heap) {
     blob.replace(range, with: Word(start: nil, count: 0), heap: heap)
     blob.userCount -= count
   }
 
-  /// How many elements stand before an offset.
+  /// The number of elements before a byte offset.
   func count(before offset: Int) -> Int {
     var place = 0
     var count = 0
@@ -36,7 +36,7 @@ extension Listpack {
     return count
   }
 
-  /// Moves the elements from an offset on, at least one, into a pack of their own.
+  /// Moves the elements from `offset` onward (at least one) into a new listpack.
   mutating func split(at offset: Int, heap: Heap) -> Listpack {
     let countBefore = count(before: offset)
     var right = Listpack(heap: heap, capacity: blob.count - offset)
@@ -46,12 +46,12 @@ extension Listpack {
     return right
   }
 
-  /// Gives memory back when most of it is unused, so that a list which shrinks does not stay big.
+  /// Releases spare capacity when most of the allocation is unused.
   mutating func shrinkIfSparse(heap: Heap) {
     if blob.capacity > 128, blob.count * 4 < blob.capacity { blob.shrinkToFit(heap: heap) }
   }
 
-  /// Checks that the elements read the same in both directions; for tests.
+  /// Checks that forward and backward traversal agree; for tests.
   func checkInvariants() {
     var offset = 0
     var found = 0

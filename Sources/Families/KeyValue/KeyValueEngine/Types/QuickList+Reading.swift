@@ -1,4 +1,4 @@
-/// Finding elements and going from one to the next.
+/// Element lookup and iteration.
 extension QuickList {
   enum Direction { case forwards, backwards }
 
@@ -8,7 +8,7 @@ extension QuickList {
 
   var lastPosition: Position? { header.pointee.last.map(Self.lastPosition) }
 
-  /// Where the element at an index stands; nil if the index is not in `0 ..< count`.
+  /// The position of the element at `index`, or nil if it is out of bounds.
   ///
   /// - Complexity: O(nodes + elements of one node).
   func position(ofIndex index: Int) -> Position? {
@@ -38,7 +38,7 @@ extension QuickList {
     }
   }
 
-  /// Calls for `count` elements, or as many as there are, from an index on.
+  /// Calls `body` for up to `count` elements, starting at `index`.
   func visit(
     from index: Int, count: Int, _ direction: Direction = .forwards, _ body: (Word) -> Void
   ) {
@@ -52,7 +52,7 @@ extension QuickList {
     }
   }
 
-  /// The node of an index and the index there, walking from the nearer end.
+  /// Finds an element's node and its index in that node, walking from the nearer end.
   func locate(_ index: Int) -> (node: Node, indexInNode: Int)? {
     guard index >= 0, index < count else { return nil }
     if index <= count / 2 {

@@ -1,16 +1,16 @@
-/// The value of a list: a chain of nodes, each a listpack of neighbouring elements.
+/// A list value: a doubly linked list of nodes, each a listpack of consecutive elements.
 ///
 ///     header ─► first ⇄ node ⇄ last
 ///                 │      │      │
 ///              [a b c] [d e] [f g h i]      a node is full at 8 KiB (`list-max-listpack-size` -2)
 ///
-/// Both ends are O(1): a node has free room on either side of its bytes. An index is found by
-/// walking nodes from the nearer end.
+/// Operations at both ends are O(1), because a node has free space on both sides of its bytes. An
+/// index lookup walks the nodes from the nearer end.
 ///
 /// Invariants:
 /// 1. No node is empty; the header's counts are the sums over the nodes.
-/// 2. `first.previous` and `last.next` are nil; every other link is answered by its neighbour's.
-/// 3. A node of more than one element keeps within the limit that held when the last one came in.
+/// 2. `first.previous` and `last.next` are nil; every other link has a matching back link.
+/// 3. A node with more than one element obeys the limit in effect at its last insertion.
 ///
 /// | header offset | size | field |
 /// | --- | --- | --- |
@@ -19,15 +19,15 @@
 /// | 16 | 8 | elements |
 /// | 24 | 8 | nodes |
 ///
-/// **Source:** Redis, quicklist.c. **Differs:** no LZF compression in the middle; a big element has
-/// a listpack of its own where Redis has a plain node.
+/// **Source:** Redis, quicklist.c. **Differs:** interior nodes are not LZF-compressed, and a large
+/// element gets its own listpack instead of a plain node.
 struct QuickList: Equatable {
-  /// What one node may hold.
+  /// The size and element count limits of a node.
   struct NodeLimit: Equatable {
     let sizeBytesMax: Int
     let countMax: Int
 
-    /// - Parameter setting: `list-max-listpack-size`: elements, or -1 … -5 for 4 … 64 KiB.
+    /// - Parameter setting: `list-max-listpack-size`: an element count, or -1 … -5 for 4 … 64 KiB.
     init(setting: Int) {
       sizeBytesMax = setting >= 0 ? 8192 : 4096 << (min(-setting, 5) - 1)
       countMax = setting >= 0 ? max(setting, 1) : .max
@@ -43,7 +43,7 @@ struct QuickList: Equatable {
     var nodeCount: Int
   }
 
-  /// One link of the chain.
+  /// A node of the linked list.
   struct Node: Equatable {
     struct Body {
       var previous: Node?
@@ -74,10 +74,10 @@ struct QuickList: Equatable {
     }
   }
 
-  /// Where an element stands. Valid until the list is changed.
+  /// The position of an element, valid until the list is modified.
   struct Position: Equatable {
     var node: Node
-    /// In the node's listpack.
+    /// The element's byte offset in the node's listpack.
     var offset: Int
   }
 
@@ -89,7 +89,7 @@ struct QuickList: Equatable {
   }
 
   init(payload: UInt64) {
-    // Payloads of lists are made by `payload` below.
+    // A list payload always comes from `payload` below, so it is never null.
     header = UnsafeMutablePointer(bitPattern: UInt(payload)).unsafelyUnwrapped
   }
 
@@ -112,7 +112,7 @@ struct QuickList: Equatable {
 
   var nodeCount: Int { header.pointee.nodeCount }
 
-  /// All that the list takes, as the heap counts it.
+  /// The list's total heap usage in bytes.
   var sizeBytes: Int {
     var size = Heap.chunkSize(of: MemoryLayout<Header>.size)
     var node = header.pointee.first
@@ -138,7 +138,7 @@ struct QuickList: Equatable {
 
   // MARK: - Nodes
 
-  /// Puts a node behind another, or first.
+  /// Links a node after `previous`, or at the head if that is nil.
   func link(_ node: Node, after previous: Node?) {
     let next = previous.map(\.next) ?? header.pointee.first
     node.previous = previous
@@ -148,7 +148,7 @@ struct QuickList: Equatable {
     header.pointee.nodeCount += 1
   }
 
-  /// Takes a node out of the chain and frees it.
+  /// Unlinks and frees a node.
   func drop(_ node: Node, heap: Heap) {
     if let previous = node.previous {
       previous.next = node.next
@@ -166,7 +166,7 @@ struct QuickList: Equatable {
   }
 
   /// Checks the invariants; for tests.
-  /// - Parameter limit: the widest that held since the list was made.
+  /// - Parameter limit: the largest limit in effect since the list was created.
   func checkInvariants(limit: NodeLimit = NodeLimit(setting: -5)) {
     var elementCount = 0
     var nodeCount = 0
@@ -197,7 +197,7 @@ extension QuickList.Node {
     return QuickList.Node(body: body)
   }
 
-  /// A node of one element.
+  /// Allocates a node with a single element.
   static func make(_ word: Word, heap: Heap) -> QuickList.Node {
     var pack = Listpack(heap: heap, capacity: max(32, Listpack.sizeBytes(of: word)))
     pack.append(word, heap: heap)

@@ -1,7 +1,7 @@
 import CPrefetch
 
 extension ScoreTree {
-  /// Puts in a member that is not in the tree. The entry's own payload is the caller's to set.
+  /// Inserts a member that is not in the tree. The caller must set the entry's payload.
   mutating func insert(_ score: Double, _ entry: Entry) {
     if let right = insert(score, entry, into: root) {
       let left = root
@@ -12,13 +12,13 @@ extension ScoreTree {
     count += 1
   }
 
-  /// Begins to fetch the leaf where a score belongs, all of it: a search in it, and the room
-  /// that is made, would wait for one line of the cache after the other.
+  /// Prefetches the whole leaf for a score. Otherwise searching and shifting it would incur one
+  /// cache miss after another.
   func prefetchLeaf(for score: Double) {
     var node = root
     for _ in 0..<root.level {
       let index = max(0, node.count(below: score) - 1)
-      // An insertion writes to these on its way back.
+      // An insertion updates these while unwinding.
       prefetch_memory(node.entries + index)
       prefetch_memory(node.counts + index)
       node = node.children[index]
@@ -26,7 +26,7 @@ extension ScoreTree {
     for offset in stride(from: 0, to: Node.leafSize, by: 64) { prefetch_memory(node.base + offset) }
   }
 
-  /// Takes out a member that stands under this score.
+  /// Removes a member that is stored with this score.
   mutating func remove(_ score: Double, _ entry: Entry) {
     remove(score, entry, from: root)
     count -= 1
@@ -37,7 +37,7 @@ extension ScoreTree {
     }
   }
 
-  /// Gives a member another score. If it stays between its neighbours, nothing moves.
+  /// Changes a member's score, in place if its order does not change.
   mutating func move(_ entry: Entry, from score: Double, to newScore: Double) {
     var node = root
     let member = entry.key
@@ -54,7 +54,7 @@ extension ScoreTree {
     insert(newScore, entry)
   }
 
-  /// Which child (score, member) lies in: the last whose smallest element is not behind it.
+  /// The child that covers (score, member): the last one whose smallest element is not greater.
   @inline(__always)
   private static func childIndex(in node: Node, _ score: Double, _ member: Word) -> Int {
     max(0, node.count(before: score) { compare($0, member) <= 0 } - 1)
@@ -62,7 +62,7 @@ extension ScoreTree {
 
   // MARK: - Inserting
 
-  /// - Returns: the new node to the right, if the node had to be split.
+  /// - Returns: the new right sibling if the node was split.
   private func insert(_ score: Double, _ entry: Entry, into node: Node) -> Node? {
     let member = entry.key
     guard node.level > 0 else {
@@ -96,7 +96,7 @@ extension ScoreTree {
     right.next?.previous = right
     right.previous = leaf
     leaf.next = right
-    // What arrives in order leaves full leaves behind.
+    // When appending, leave the old leaf full, so that ordered inserts pack densely.
     let isAppended = index == Self.capacity && right.next == nil
     let kept = isAppended ? Self.capacity : Self.capacity / 2
     leaf.moveTail(from: kept, to: right)
@@ -150,7 +150,7 @@ extension ScoreTree {
     if index + 1 < node.count { _ = merge(at: index, in: node) }
   }
 
-  /// Joins a child with the one behind it, if both together leave some room.
+  /// Merges a child with its right sibling if the result is at most three quarters full.
   private func merge(at index: Int, in node: Node) -> Bool {
     let left = node.children[index]
     let right = node.children[index + 1]
@@ -172,7 +172,7 @@ extension ScoreTree {
 }
 
 extension ScoreTree.Node {
-  /// Makes room for one more at an index.
+  /// Shifts items right to open a gap at `index`.
   @inline(__always)
   fileprivate func open(at index: Int) {
     let tail = count - index
@@ -187,7 +187,7 @@ extension ScoreTree.Node {
     count += 1
   }
 
-  /// Takes out what stands at an index.
+  /// Removes the item at `index` by shifting the later items left.
   @inline(__always)
   fileprivate func close(at index: Int) {
     let tail = count - index - 1
@@ -210,7 +210,7 @@ extension ScoreTree.Node {
       from: array + index, byteCount: count * MemoryLayout<Element>.stride)
   }
 
-  /// Puts a child and what is known of it at an index that is free.
+  /// Stores a child with its smallest element and count in a free slot.
   fileprivate func set(_ child: ScoreTree.Node, at index: Int) {
     scores[index] = child.scores[0]
     entries[index] = child.entries[0]
@@ -223,7 +223,7 @@ extension ScoreTree.Node {
     set(child, at: index)
   }
 
-  /// Moves what stands from an index on behind the elements of another node.
+  /// Moves the items from `index` onward to the end of another node.
   fileprivate func moveTail(from index: Int, to other: ScoreTree.Node) {
     let moved = count - index
     let end = other.count

@@ -24,7 +24,7 @@ extension ScoreTree {
     precondition(found == count, "the leaves hold all elements")
   }
 
-  /// - Returns: how many elements lie in the node and below it.
+  /// - Returns: the number of elements in the subtree.
   private func check(_ node: Node) -> Int {
     precondition(node.count <= Self.capacity, "a node is not overfull")
     precondition(node.count > 0 || node == root, "no node but the root is empty")

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Ranks and elements. All of it is O(log n).
+/// Lookups by rank and by element, all O(log n).
 extension ScoreTree {
-  /// How many elements come before a place, told by a predicate that holds for all of them and for
-  /// none behind.
+  /// The partition point of a predicate that is true for a prefix of the elements and false for the
+  /// rest.
   @inline(__always)
   func countBefore(_ isBefore: (Double, Entry) -> Bool) -> Int {
     var node = root
@@ -22,7 +22,7 @@ extension ScoreTree {
     return countBefore { Self.precedes($0, $1, score, member) }
   }
 
-  /// The element at a rank, `0 ..< count`.
+  /// The position of the element with a rank in `0 ..< count`.
   func position(atRank rank: Int) -> Position {
     precondition(rank >= 0 && rank < count, "a rank is that of an element")
     var node = root
@@ -47,7 +47,7 @@ extension ScoreTree {
     return compare(entry.key, otherMember) < 0
   }
 
-  /// `memcmp`, eight bytes at a time, then the sizes.
+  /// Compares like `memcmp`, eight bytes at a time, and then by length.
   static func compare(_ left: Word, _ right: Word) -> Int {
     let shared = min(left.count, right.count)
     guard shared > 0, let a = left.baseAddress, let b = right.baseAddress else {
@@ -71,8 +71,8 @@ extension ScoreTree {
 }
 
 extension ScoreTree.Node {
-  /// How many of the node's own elements have a lower score: first among every eighth, then within
-  /// eight. A binary search would guess half of its jumps wrong, and wait for one read at a time.
+  /// The number of items in this node with a lower score. It scans every eighth score, then one
+  /// group of eight. A binary search would mispredict half its branches and serialize its loads.
   @inline(__always)
   func count(below score: Double) -> Int {
     let (count, scores) = (count, scores)
@@ -83,8 +83,8 @@ extension ScoreTree.Node {
     return lower
   }
 
-  /// How many of the node's own elements have a lower score, or the same and a member for which the
-  /// predicate holds.
+  /// The number of items in this node with a lower score, or with an equal score and a member that
+  /// satisfies `isBefore`.
   @inline(__always)
   func count(before score: Double, amongEqual isBefore: (Word) -> Bool) -> Int {
     let lower = count(below: score)
@@ -92,7 +92,7 @@ extension ScoreTree.Node {
     return partition(from: lower) { $0 == score && isBefore($1.key) }
   }
 
-  /// How many of the node's own elements the predicate holds for: those, and none behind them.
+  /// The partition point of `isBefore`, which must be true for a prefix of this node's items.
   @inline(__always)
   func partition(from first: Int = 0, _ isBefore: (Double, Entry) -> Bool) -> Int {
     var low = first

@@ -1,45 +1,45 @@
-/// The members of a sorted set in order: a B+tree over (score, member) that counts what lies below
-/// each branch.
+/// The ordered index of a sorted set: an order-statistic B+tree on (score, member), with a subtree
+/// count for each child.
 ///
 ///                    ┌───────────────┬───────────────┐
-///     branch         │ 1 "a"  3 in it│ 7 "k"  2 in it│      smallest element, count of each
+///     branch         │ 1 "a"  count 3│ 7 "k"  count 2│      each child's minimum and count
 ///                    └──────┬────────┴──────┬────────┘
 ///              ┌────────────┘               └──────────┐
 ///     leaf  ┌──┴────┬───────┬───────┐ ◄──► ┌───────┬───┴───┐
 ///           │ 1 "a" │ 1 "b" │ 5 "c" │      │ 7 "k" │ 9 "d" │  scores, members
 ///           └───────┴───────┴───────┘      └───────┴───────┘
 ///
-/// The entries belong to the ``EntryTable`` of the set. Scores stand in the nodes too, so a search
-/// reads a member only where scores tie. The counts give any element its rank, and any rank its
-/// element, in one walk.
+/// The set's ``EntryTable`` owns the entries. Scores are duplicated in the nodes, so a search reads
+/// a member only to break a tie. The counts map an element to its rank, or a rank to its element,
+/// in one descent.
 ///
 /// Invariants:
-/// 1. Elements ascend by score, then by member as `memcmp` orders them; none is there twice.
-/// 2. A branch holds, for each child, the child's smallest element and how many elements lie in it.
-/// 3. All leaves are at one depth and linked in order; no node but an empty root is empty.
+/// 1. Elements are unique and sorted by score, then by member in `memcmp` order.
+/// 2. A branch stores each child's smallest element and element count.
+/// 3. All leaves are at the same depth and linked in order; only the root may be empty.
 ///
-/// **Source:** Comer, "The ubiquitous B-tree", 1979; counts after Knuth, TAOCP vol. 3, §6.2.3.
-/// **Differs from the source:** nodes that run low are merged with a neighbour if both fit in one,
-/// never refilled from it; a leaf that is full at the right end is left full. Redis has a skip list
-/// here.
+/// **Source:** Comer, "The ubiquitous B-tree", 1979; counts as in Knuth, TAOCP vol. 3, §6.2.3.
+/// **Differs from the source:** an underfull node is merged with a sibling if both fit in one node,
+/// but never borrows from it. Appending to a full rightmost leaf leaves it full. Redis uses a skip
+/// list instead.
 struct ScoreTree {
-  /// Elements of a leaf, children of a branch.
+  /// The maximum number of elements in a leaf, or of children in a branch.
   static let capacity = 64
-  /// A node with fewer is merged with a neighbour, if it fits.
+  /// The underflow threshold: a node with fewer items is merged with a sibling if they fit.
   static let countLow = capacity / 4
 
-  /// One node, in raw memory.
+  /// A tree node in raw memory.
   ///
   /// | offset | size | field |
   /// | --- | --- | --- |
   /// | 0 | 4 | count of elements or children |
   /// | 4 | 4 | level, 0 for a leaf |
-  /// | 8 | 8 | leaf: the next one |
-  /// | 16 | 8 | leaf: the previous one |
-  /// | 24 | 512 | scores; of a branch, of each child's smallest element |
+  /// | 8 | 8 | leaf: next leaf |
+  /// | 16 | 8 | leaf: previous leaf |
+  /// | 24 | 512 | scores; in a branch, the score of each child's smallest element |
   /// | 536 | 512 | entries, likewise |
   /// | 1048 | 512 | branch: children |
-  /// | 1560 | 512 | branch: elements below each child |
+  /// | 1560 | 512 | branch: element count of each child's subtree |
   struct Node: Equatable {
     let base: UnsafeMutableRawPointer
 
@@ -98,7 +98,7 @@ struct ScoreTree {
       (base + 24 + capacity * 24).assumingMemoryBound(to: Int.self)
     }
 
-    /// Elements in the node and below it.
+    /// The number of elements in this subtree.
     var elementCount: Int {
       if level == 0 { return count }
       var total = 0
@@ -107,7 +107,7 @@ struct ScoreTree {
     }
   }
 
-  /// Where an element stands.
+  /// The position of an element in a leaf.
   struct Position: Equatable {
     var leaf: Node
     var index: Int
@@ -115,7 +115,7 @@ struct ScoreTree {
     var score: Double { leaf.scores[index] }
     var entry: Entry { leaf.entries[index] }
 
-    /// Goes to the next element; false at the last.
+    /// Moves to the next element. Returns false if there is none.
     @inline(__always)
     mutating func advance() -> Bool {
       index += 1
@@ -126,7 +126,7 @@ struct ScoreTree {
       return true
     }
 
-    /// Goes to the element before; false at the first.
+    /// Moves to the previous element. Returns false if there is none.
     @inline(__always)
     mutating func retreat() -> Bool {
       if index > 0 {
@@ -149,7 +149,7 @@ struct ScoreTree {
     root = Node(level: 0, heap: heap)
   }
 
-  /// Frees the nodes; the entries are the table's.
+  /// Frees the nodes, but not the entries, which the table owns.
   func destroy() { free(root) }
 
   private func free(_ node: Node) {
@@ -159,10 +159,10 @@ struct ScoreTree {
     node.free(heap)
   }
 
-  /// What the nodes take.
+  /// The memory used by all nodes, in bytes.
   var sizeBytes: Int { size(of: root) }
 
-  /// As ``sizeBytes``, from one path to a leaf.
+  /// An estimate of ``sizeBytes`` from a single root-to-leaf path.
   var estimatedSizeBytes: Int {
     var size = 0
     var nodeCount = 1

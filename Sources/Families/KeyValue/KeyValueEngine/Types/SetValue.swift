@@ -1,10 +1,9 @@
 import EngineAPI
 
-/// The value of a set behind an entry: an ``IntegerSet`` while all members are integers and few, a
-/// table of entries otherwise; never back.
+/// A set value. It is an ``IntegerSet`` while it has only a few members, all integers, and is then
+/// converted permanently to a hash table.
 ///
-/// The entry may be a key of a database or, for results that may yet be stored, one that stands in
-/// no table.
+/// The entry is either a database key or a detached entry that holds an intermediate result.
 ///
 /// **Source:** Redis, t_set.c.
 struct SetValue {
@@ -13,7 +12,7 @@ struct SetValue {
   let seed: UInt64
   /// Integer sets with more members become tables: `set-max-intset-entries`.
   let integersMax: Int
-  /// A table is made for so many members at least.
+  /// The minimum capacity to allocate when converting to a table.
   var expectedCount = 0
 
   var count: Int {
@@ -44,7 +43,7 @@ struct SetValue {
     return true
   }
 
-  /// - Returns: whether the member was there.
+  /// - Returns: whether the member was present.
   func remove(_ member: Word) -> Bool {
     if entry.kind == .integerSet {
       guard let integer = member.integer else { return false }
@@ -59,12 +58,12 @@ struct SetValue {
     return true
   }
 
-  /// Calls for each member: integers in ascending order, others in the table's.
+  /// Calls `body` for each member, in ascending order for an intset and in table order otherwise.
   func visit(_ body: (Word) -> Void) {
     entry.forEachElement(body)
   }
 
-  /// As ``visit(_:)``, until the body says that it has enough.
+  /// Like ``visit(_:)``, but stops when `body` returns false.
   func visitWhile(_ body: (Word) -> Bool) {
     if entry.kind == .tableSet {
       table.pointee.forEachWhile { body($0.key) }
@@ -76,15 +75,15 @@ struct SetValue {
     }
   }
 
-  /// A member drawn at random. The set must not be empty.
+  /// A random member. The set must not be empty.
   func randomMember(_ random: inout SeededRandom) -> [UInt8] {
     if entry.kind == .tableSet { return table.pointee.randomEntry(&random)?.key.copied ?? [] }
     let integers = IntegerSet(payload: entry.payload)
     return withDigits(integers[random.below(integers.count)], \.copied)
   }
 
-  /// Different members drawn at random.
-  /// - Parameter wanted: fewer than there are.
+  /// Distinct random members.
+  /// - Parameter wanted: the sample size, which must be less than `count`.
   /// - Complexity: O(wanted).
   func randomMembers(_ wanted: Int, _ random: inout SeededRandom) -> [[UInt8]] {
     if entry.kind == .tableSet, wanted * 2 <= count {
@@ -93,12 +92,12 @@ struct SetValue {
     return SetDraws.shuffledPrefix(membersInOrder, wanted, &random)
   }
 
-  /// All members, in an order that does not depend on how the table lies.
+  /// All members, in an order that is independent of the table's physical layout.
   var membersInOrder: [[UInt8]] {
     entry.kind == .tableSet ? table.pointee.entriesByHash.map(\.key.copied) : members
   }
 
-  /// All members.
+  /// A copy of every member, in storage order.
   var members: [[UInt8]] {
     var result: [[UInt8]] = []
     result.reserveCapacity(count)
@@ -116,8 +115,8 @@ struct SetValue {
 
   private func convertToTable() {
     let integers = IntegerSet(payload: entry.payload)
-    // Each key's table has its own seed: with a common one, adding the members of one set to
-    // another in the order of the first would crowd the low slots of a table that grows meanwhile.
+    // Each table has its own seed. With a shared seed, inserting one set's members into another in
+    // table order would cluster them in the low slots of the growing table.
     let converted = TableValue(
       heap: heap, seed: StableHash.hash(entry.key, seed: seed),
       capacity: max(expectedCount, integers.count + 1))
@@ -133,7 +132,7 @@ struct SetValue {
     entry.payload = converted.payload
   }
 
-  /// Gives back room that was made for members which did not come.
+  /// Shrinks a table that was presized for far more members than it received.
   func compact() {
     guard entry.kind == .tableSet, count * 8 < table.pointee.main.slotCount else { return }
     let present = TableValue(payload: entry.payload)

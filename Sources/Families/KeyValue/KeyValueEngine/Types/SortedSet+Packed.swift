@@ -1,14 +1,14 @@
-/// A listpack as a sorted set: members and scores in turn.
+/// Sorted set operations on a listpack of alternating members and scores.
 extension Listpack {
-  /// The score in the element at an offset.
+  /// The score stored at a byte offset.
   @inline(__always)
   func score(at offset: Int) -> Double {
-    // Eight bytes are one byte of size, then the data.
+    // Skip the one-byte length prefix of the 8-byte element.
     blob.start.loadUnaligned(fromByteOffset: offset + 1, as: Double.self)
   }
 
-  /// Puts a member that is absent where it belongs. Zero has no sign here, as in Redis's packed
-  /// sets.
+  /// Inserts a new member in sort order. Negative zero becomes zero, as in Redis's listpack
+  /// encoding.
   mutating func insertScored(_ member: Word, _ score: Double, heap: Heap) {
     let stored = score == 0 ? 0 : score
     var offset = 0
@@ -26,7 +26,7 @@ extension Listpack {
     withUnsafeBytes(of: stored) { insert($0, at: scoreOffset, heap: heap) }
   }
 
-  /// Puts a member behind all others, where it is known to belong.
+  /// Appends a member that is known to sort last.
   mutating func appendScored(_ member: Word, _ score: Double, heap: Heap) {
     append(member, heap: heap)
     withUnsafeBytes(of: score == 0 ? 0 : score) { append($0, heap: heap) }

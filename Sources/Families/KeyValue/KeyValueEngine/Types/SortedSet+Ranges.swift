@@ -1,4 +1,4 @@
-/// From one score to another, either end in it or not.
+/// A score interval whose bounds can each be inclusive or exclusive.
 struct ScoreRange: Equatable {
   var minimum: Double
   var maximum: Double
@@ -11,7 +11,7 @@ struct ScoreRange: Equatable {
     self.excludesMaximum = excludesMaximum
   }
 
-  /// Two words as ZRANGEBYSCORE takes them; nil if one is no number.
+  /// Parses the `min` and `max` arguments of ZRANGEBYSCORE. Returns nil if either is not a number.
   init?(_ low: Word, _ high: Word) {
     guard let (minimum, excludesMinimum) = Self.bound(low),
       let (maximum, excludesMaximum) = Self.bound(high)
@@ -40,14 +40,14 @@ struct ScoreRange: Equatable {
   }
 }
 
-/// From one member to another in the order of bytes; for sets whose scores are all the same.
+/// A bytewise range of members, for sets in which all scores are equal.
 struct LexicalRange {
   enum Bound {
     case lowest, highest
     case including(Word)
     case excluding(Word)
 
-    /// `-`, `+`, `[member` or `(member`; nil for anything else.
+    /// Parses `-`, `+`, `[member` or `(member`. Returns nil for anything else.
     init?(_ word: Word) {
       guard word.count > 0 else { return nil }
       let rest = Word(rebasing: word[1...])
@@ -89,7 +89,7 @@ struct LexicalRange {
   }
 }
 
-/// Ranges as ranks.
+/// Conversion of score and lexical ranges to rank ranges.
 extension SortedSet {
   func ranks(in range: ScoreRange) -> Range<Int> {
     guard isPacked else {
@@ -107,8 +107,7 @@ extension SortedSet {
     return low..<max(low, high)
   }
 
-  /// Where scores differ the answer is whatever the walk meets, in the direction in which it goes,
-  /// as in Redis.
+  /// If the scores are not all equal, the result depends on the scan direction, as in Redis.
   func ranks(in range: LexicalRange, reversed: Bool = false) -> Range<Int> {
     guard isPacked else {
       let scores = tree.pointee.scores

@@ -1,8 +1,8 @@
-/// Sorted sets as wholes.
+/// Whole-value operations on sorted sets: size, copy, iteration and freeing.
 extension Entry {
   var isSortedSet: Bool { kind == .packedSortedSet || kind == .treeSortedSet }
 
-  /// How many members a sorted set has.
+  /// The number of members in a sorted set.
   var sortedSetCount: Int {
     kind == .packedSortedSet
       ? Listpack(payload: payload).count / 2 : TreeSortedSet.at(payload: payload).pointee.count
@@ -30,7 +30,7 @@ extension Entry {
     return UInt64(UInt(bitPattern: set))
   }
 
-  /// What a sorted set takes, as the allocator counts.
+  /// The heap usage of a sorted set in bytes.
   var sortedSetSizeBytes: Int {
     guard kind == .treeSortedSet else {
       return Heap.chunkSize(of: Listpack(payload: payload).blob.allocatedSizeBytes)
@@ -44,12 +44,12 @@ extension Entry {
     return size
   }
 
-  /// Calls for the members of a sorted set from the lowest up.
+  /// Calls `body` for each member of a sorted set, in ascending order.
   func forEachSortedSetMember(_ body: (Word) -> Void) {
     forEachScored { member, _ in body(member) }
   }
 
-  /// Calls for the members of a sorted set and their scores from the lowest up.
+  /// Calls `body` for each member and score of a sorted set, in ascending order.
   func forEachScored(_ body: (Word, Double) -> Void) {
     if kind == .packedSortedSet {
       let pack = Listpack(payload: payload)
@@ -87,7 +87,7 @@ extension Entry {
 }
 
 extension TreeSortedSet {
-  /// Gives a set that was built apart its encoding: packed if it is small enough.
+  /// Chooses the encoding of a newly built set, converting it to a listpack if it is small enough.
   static func finish(
     _ set: UnsafeMutablePointer<Self>, _ settings: Settings
   ) -> (kind: Entry.Kind, payload: UInt64) {

@@ -1,18 +1,18 @@
-/// The sorted set that a key holds, in either encoding: a ``Listpack`` of members and scores in
-/// turn, in order, while it is small, then a ``TreeSortedSet``.
+/// A sorted set value. It is a sorted ``Listpack`` of alternating members and scores while it is
+/// small, and a ``TreeSortedSet`` otherwise.
 ///
-/// A score in a listpack is the eight bytes of the double. Only the small encoding ever becomes the
-/// other.
+/// A listpack stores a score as the eight bytes of the double. Conversion goes only from listpack
+/// to tree.
 ///
 /// **Source:** Redis, t_zset.c. **Differs:** Redis writes packed scores as text.
 struct SortedSet {
-  /// The entry of the key.
+  /// The keyspace entry that holds the set.
   let entry: Entry
   let heap: Heap
   let settings: UnsafeMutablePointer<Settings>
   let seed: UInt64
 
-  /// What adding does where the member is there already, or is not.
+  /// The ZADD options NX, XX, GT, LT and INCR.
   struct Rules: OptionSet {
     let rawValue: Int
     static let onlyNew = Rules(rawValue: 1 << 0)
@@ -25,9 +25,9 @@ struct SortedSet {
   enum Addition: Equatable {
     case added(Double)
     case updated(Double)
-    /// The score was that already.
+    /// The member already had this score.
     case same(Double)
-    /// The rules forbid it.
+    /// An option such as NX or GT prevented the change.
     case refused
     case notANumber
   }
@@ -51,7 +51,7 @@ struct SortedSet {
     return tree.pointee.members.find(member)?.score
   }
 
-  /// Where a member stands from the lowest, and its score.
+  /// A member's rank in ascending order, and its score.
   func rank(of member: Word) -> (rank: Int, score: Double)? {
     guard isPacked else {
       guard let found = tree.pointee.members.find(member) else { return nil }
@@ -69,8 +69,8 @@ struct SortedSet {
     return nil
   }
 
-  /// Calls for the members at these ranks, from the lowest up or from the highest down. The set
-  /// must not change meanwhile.
+  /// Calls `body` for the members in a rank range, in ascending or descending order. `body` must
+  /// not modify the set.
   func forEach(_ ranks: Range<Int>, reversed: Bool = false, _ body: (Word, Double) -> Void) {
     guard !ranks.isEmpty else { return }
     if isPacked { return pack.forEachScored(ranks, reversed: reversed, body) }
@@ -84,9 +84,9 @@ struct SortedSet {
 
   func forEach(_ body: (Word, Double) -> Void) { forEach(0..<count, body) }
 
-  // MARK: - Changing
+  // MARK: - Mutation
 
-  /// Adds a member, or changes its score, as far as the rules let it.
+  /// Adds a member or updates its score, subject to the ZADD options.
   func add(_ member: Word, _ score: Double, _ rules: Rules) -> Addition {
     if score.isNaN { return .notANumber }
     if isPacked {
@@ -123,7 +123,7 @@ struct SortedSet {
     return .added(score)
   }
 
-  /// What becomes of a score that is there already.
+  /// The result of adding a member that already exists.
   @inline(__always)
   private static func change(_ present: Double, _ score: Double, _ rules: Rules) -> Addition {
     if rules.isEmpty { return present == score ? .same(score) : .updated(score) }
@@ -135,7 +135,7 @@ struct SortedSet {
     return newScore == present ? .same(newScore) : .updated(newScore)
   }
 
-  /// - Returns: whether the member was there. The set may be empty afterwards.
+  /// - Returns: whether the member was present. The set may be empty afterward.
   func remove(_ member: Word) -> Bool {
     guard isPacked else {
       guard let present = tree.pointee.members.find(member) else { return false }
@@ -162,7 +162,7 @@ struct SortedSet {
     }
   }
 
-  // MARK: - Packed
+  // MARK: - Listpack encoding
 
   private func insertPacked(_ member: Word, _ score: Double) {
     var pack = pack

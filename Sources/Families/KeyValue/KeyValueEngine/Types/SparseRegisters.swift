@@ -1,9 +1,9 @@
-/// Raising one register of a sparse HyperLogLog in place.
+/// In-place register updates for a sparse HyperLogLog.
 enum SparseRegisters {
-  /// Neighbouring runs of one value are joined only so far behind the change.
+  /// The maximum number of runs examined for merging after an update.
   private static let joinedRunsMax = 5
 
-  /// - Returns: whether the register held less; nil if the runs are damaged.
+  /// Raises a register to `value`. Returns whether it changed, or nil if the encoding is corrupt.
   static func raise(_ index: Int, to value: UInt8, in blob: inout Blob, heap: Heap) -> Bool? {
     var position = HyperLogLog.headerSize
     var previous = position
@@ -23,7 +23,8 @@ enum SparseRegisters {
     return nil
   }
 
-  /// Cuts a run into what is before the register, the register, and what is behind it.
+  /// Splits a run into three: the registers before the updated one, that register, and those after
+  /// it.
   private static func split(
     _ run: SparseRun, at position: Int, before count: Int, _ value: UInt8, in blob: inout Blob,
     heap: Heap
@@ -35,7 +36,7 @@ enum SparseRegisters {
     withWord(bytes) { blob.replace(position..<position + run.size, with: $0, heap: heap) }
   }
 
-  /// Joins neighbouring runs of one value, at most four registers long.
+  /// Merges adjacent runs of equal value, up to the maximum run length of four.
   private static func join(from start: Int, in blob: inout Blob, heap: Heap) {
     var position = start
     var left = joinedRunsMax

@@ -1,15 +1,15 @@
-/// How far groups have read, counted in entries.
+/// Consumer group progress: entries read and lag.
 ///
 /// **Source:** Redis 7.0, t_stream.c: streamEstimateDistanceFromFirstEverEntry and its callers.
 extension Stream {
-  /// Whether an entry behind an ID may have been deleted by XDEL, so that counting on from there is
-  /// off.
+  /// Whether XDEL may have deleted an entry at or after `id`, which makes counting from there
+  /// unreliable.
   func hasDeletions(from id: StreamID) -> Bool {
     guard length > 0, maxDeletedID != .zero, firstID <= maxDeletedID else { return false }
     return id <= maxDeletedID
   }
 
-  /// How many entries were ever added up to an ID; nil if that can't be told.
+  /// The number of entries ever added up to `id`, or nil if it cannot be determined.
   func entryCount(upTo id: StreamID) -> Int64? {
     if entriesAdded == 0 { return 0 }
     if length == 0, id <= lastID { return entriesAdded }
@@ -20,7 +20,7 @@ extension Stream {
     return id == firstID ? entriesAdded &- Int64(length) &+ 1 : nil
   }
 
-  /// Entries that a group has not read yet; nil if that can't be told.
+  /// The number of entries that a group has not read yet, or nil if it cannot be determined.
   func lag(of group: StreamGroup) -> Int64? {
     if entriesAdded == 0 { return 0 }
     if let read = group.entriesRead, !hasDeletions(from: group.lastID) {
@@ -29,7 +29,7 @@ extension Stream {
     return entryCount(upTo: group.lastID).map { entriesAdded &- $0 }
   }
 
-  /// Moves a group on to an entry that it is given.
+  /// Advances a group's last delivered ID and its entries-read counter.
   func advance(_ group: UnsafeMutablePointer<StreamGroup>, to id: StreamID) {
     guard id > group.pointee.lastID else { return }
     if let read = group.pointee.entriesRead, !hasDeletions(from: id) {

@@ -1,11 +1,11 @@
-/// Streams as wholes.
+/// Whole-value operations on streams: size, copy and freeing.
 extension Entry {
-  /// How many entries a stream has.
+  /// The number of entries in a stream.
   var streamLength: Int { Stream.at(payload: payload).pointee.length }
 
   func freeStream() { Stream.free(Stream.at(payload: payload)) }
 
-  /// What a stream takes with its groups, as the allocator counts.
+  /// The heap usage of a stream and its groups in bytes.
   var streamSizeBytes: Int { Stream.at(payload: payload).pointee.sizeBytes }
 
   /// A deep copy of a stream, as the payload of an entry of the same kind.
@@ -14,7 +14,7 @@ extension Entry {
     let codec = ValueCodec(heap: heap, hashSeed: 0)
     codec.encodeStream(self, into: &bytes)
     var offset = 0
-    // What was encoded here is well-formed.
+    // Decoding cannot fail, because the bytes were just encoded.
     return withWord(bytes) { codec.decodeStream($0, at: &offset) }?.payload
       ?? UInt64(UInt(bitPattern: Stream.make(heap: heap)))
   }

@@ -1,18 +1,19 @@
-/// An append-only log of entries, each a list of fields and values under an ID, and the groups that
-/// read it.
+/// A stream: an append-only log of entries, each an ID with field-value pairs, and its consumer
+/// groups.
 ///
 ///     nodes: [1-1 ►] [9-0 ►] [12-4 ►]        the index, by each node's first ID
 ///               │       │        └─► 12-4 12-5                  entries are appended to the last
 ///               │       └─► 9-0  9-1  ✗  10-0                   node until it is full
-///               └─► 1-1  2-0  ✗  7-3                            ✗ deleted: marked, until all are
+///               └─► 1-1  2-0  ✗  7-3                            ✗ deleted entry (tombstone)
 ///
 /// Invariants:
-/// 1. IDs ascend strictly and none is above ``lastID``.
+/// 1. IDs are strictly ascending, and none exceeds ``lastID``.
 /// 2. `length` is the number of entries that are not marked as deleted; each node has at least one.
 /// 3. ``firstID`` is the ID of the first such entry, 0-0 if there is none.
-/// 4. ``entriesAdded`` counts all entries ever added (unless XSETID said otherwise).
+/// 4. ``entriesAdded`` counts all entries ever added, unless XSETID overrides it.
 ///
-/// **Source:** Redis, t_stream.c. **Differs:** a sorted array of nodes in place of a radix tree.
+/// **Source:** Redis, t_stream.c. **Differs:** nodes are indexed by a sorted array instead of a
+/// radix tree.
 struct Stream {
   var nodes: StreamIndex
   var length = 0
@@ -36,7 +37,7 @@ struct Stream {
   }
 
   static func at(payload: UInt64) -> UnsafeMutablePointer<Stream> {
-    // Payloads of the kind are made from what `make` returns.
+    // A stream payload always comes from `make`, so it is never null.
     UnsafeMutablePointer(bitPattern: UInt(payload)).unsafelyUnwrapped
   }
 
@@ -63,7 +64,7 @@ struct Stream {
 
   // MARK: - Reading
 
-  /// Calls for the entries from one ID to another, both in it, until the body returns false.
+  /// Calls `body` for each entry in an inclusive ID range, until it returns false.
   func forEach(
     from start: StreamID = .zero, to end: StreamID = .highest, reversed: Bool = false,
     _ body: (StreamNode.Element, StreamNode) -> Bool
@@ -108,7 +109,7 @@ struct Stream {
     return isFound
   }
 
-  /// The ID of the last entry that there is.
+  /// The ID of the last entry that is not deleted.
   var lastEntryID: StreamID? {
     var id: StreamID?
     forEach(reversed: true) { element, _ in
@@ -129,8 +130,8 @@ struct Stream {
 
   // MARK: - Adding and deleting
 
-  /// Appends an entry whose ID is above ``lastID``.
-  /// - Parameter pairs: fields and values in turn.
+  /// Appends an entry. Its ID must be greater than ``lastID``.
+  /// - Parameter pairs: alternating fields and values.
   mutating func append(_ id: StreamID, _ pairs: Words, _ settings: Settings) {
     if nodes.count == 0 || isFull(node(nodes.count - 1), pairs, settings) {
       if nodes.count > 0 {
@@ -150,7 +151,7 @@ struct Stream {
     if length == 1 { firstID = id }
   }
 
-  /// By Redis's rules, so that nodes end where they would there.
+  /// Whether a new node is needed. Uses Redis's rules, so that node boundaries match.
   @inline(__always)
   private func isFull(_ node: StreamNode, _ pairs: Words, _ settings: Settings) -> Bool {
     let wanted = settings.streamNodeBytesMax
@@ -163,7 +164,7 @@ struct Stream {
       && node.liveCount + node.deletedCount >= settings.streamNodeEntriesMax
   }
 
-  /// - Returns: whether there was such an entry.
+  /// - Returns: whether the entry existed.
   mutating func delete(_ id: StreamID) -> Bool {
     guard let index = nodes.indexOfNode(for: id) else { return false }
     let node = node(index)
@@ -189,7 +190,7 @@ struct Stream {
 
   // MARK: - Trimming
 
-  /// What is to stay.
+  /// The trim threshold: MAXLEN or MINID.
   enum Bound: Equatable {
     case length(Int)
     case firstID(StreamID)
@@ -198,8 +199,8 @@ struct Stream {
   /// Removes the oldest entries.
   /// - Parameters:
   ///   - isApproximate: removes whole nodes only.
-  ///   - limit: entries to remove at most, in whole nodes; 0 for no limit.
-  /// - Returns: how many were removed.
+  ///   - limit: the maximum number of entries to remove, in whole nodes; 0 for no limit.
+  /// - Returns: the number of entries removed.
   mutating func trim(to bound: Bound, isApproximate: Bool, limit: Int) -> Int {
     var removed = 0
     while nodes.count > 0 {
@@ -219,7 +220,7 @@ struct Stream {
         continue
       }
       if !isApproximate { removed += trimInside(node, to: bound) }
-      // What is left may be deleted entries only.
+      // The node may now contain only tombstones.
       if node.liveCount == 0 { removeNode(at: 0) }
       break
     }

@@ -1,18 +1,18 @@
-/// A consumer group: how far it has read, who reads, and what is delivered but not acknowledged.
+/// A consumer group: its last delivered ID, its consumers and its pending entries list (PEL).
 ///
-///     group ──► pending:  1-1   1-2   1-3          by ID, all of the group
+///     group ──► pending:  1-1   1-2   1-3          the group's PEL, ordered by ID
 ///       │                  │     │     │
 ///       └─ consumers: ann ─┴─────┼─────┘ pending:  1-1  1-3
 ///                     bob ───────┘       pending:  1-2
 ///
 /// Invariants:
-/// 1. Each pending entry of the group is in the list of one consumer, the one that it names; and no
-///    others are.
-/// 2. Consumers stand in the order of their names.
+/// 1. Each entry in the group's PEL is also in its owning consumer's PEL, and consumers have no
+///    other entries.
+/// 2. Consumers are sorted by name.
 struct StreamGroup: Named {
   let name: Blob
   var lastID: StreamID
-  /// Entries of the stream up to ``lastID``, counted from its first ever; nil if that is not known.
+  /// The number of entries ever added up to ``lastID``, or nil if unknown.
   var entriesRead: Int64?
   var pending: PendingList
   var consumers = NameList<StreamConsumer>()
@@ -56,7 +56,7 @@ struct StreamGroup: Named {
     return consumer
   }
 
-  /// Removes a consumer with what is pending for it.
+  /// Removes a consumer and its pending entries.
   mutating func removeConsumer(at index: Int, heap: Heap) {
     let consumer = consumers[index]
     consumer.pointee.pending.forEach { id, entry in
@@ -67,7 +67,7 @@ struct StreamGroup: Named {
     StreamConsumer.free(consumer, heap)
   }
 
-  /// Makes an entry pending for a consumer, whoever had it before.
+  /// Records a delivery to a consumer, reassigning the entry if it is already pending.
   mutating func deliver(
     _ id: StreamID, to consumer: UnsafeMutablePointer<StreamConsumer>, at now: Int64, heap: Heap
   ) {
@@ -83,7 +83,7 @@ struct StreamGroup: Named {
     consumer.pointee.pending.insert(id, entry)
   }
 
-  /// Hands a pending entry to another consumer.
+  /// Transfers a pending entry to another consumer.
   func assign(
     _ id: StreamID, _ entry: PendingEntry, to consumer: UnsafeMutablePointer<StreamConsumer>
   ) {
@@ -93,8 +93,8 @@ struct StreamGroup: Named {
     entry.consumer = consumer
   }
 
-  /// Forgets a pending entry.
-  /// - Returns: whether there was one.
+  /// Removes an entry from the PEL.
+  /// - Returns: whether the entry was pending.
   mutating func acknowledge(_ id: StreamID, heap: Heap) -> Bool {
     guard let entry = pending.remove(id) else { return false }
     entry.consumer.pointee.pending.remove(id)
@@ -124,10 +124,10 @@ struct StreamGroup: Named {
   }
 }
 
-/// One reader of a group.
+/// A consumer in a consumer group.
 struct StreamConsumer: Named {
   let name: Blob
-  /// When it last tried to read, milliseconds since 1970.
+  /// The time of its last read attempt, in milliseconds since the Unix epoch.
   var seenTime: Int64
   var pending: PendingList
 
@@ -139,7 +139,7 @@ struct StreamConsumer: Named {
     return consumer
   }
 
-  /// Frees a consumer, not its pending entries.
+  /// Frees a consumer, but not its pending entries.
   static func free(_ consumer: UnsafeMutablePointer<StreamConsumer>, _ heap: Heap) {
     consumer.pointee.pending.destroy()
     consumer.pointee.name.free(heap)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The ID of a stream's entry: milliseconds since 1970 and a number among those of one millisecond.
+/// A stream entry ID: a Unix time in milliseconds, and a sequence number within that millisecond.
 struct StreamID: Hashable, Comparable {
   var milliseconds: UInt64
   var sequence: UInt64
@@ -14,19 +14,19 @@ struct StreamID: Hashable, Comparable {
       ? left.milliseconds < right.milliseconds : left.sequence < right.sequence
   }
 
-  /// The ID behind this one; nil behind the highest.
+  /// The next ID, or nil if this is the maximum.
   var next: StreamID? {
     if sequence < .max { return StreamID(milliseconds: milliseconds, sequence: sequence + 1) }
     return milliseconds < .max ? StreamID(milliseconds: milliseconds + 1, sequence: 0) : nil
   }
 
-  /// The ID before this one; nil before the lowest.
+  /// The previous ID, or nil if this is 0-0.
   var previous: StreamID? {
     if sequence > 0 { return StreamID(milliseconds: milliseconds, sequence: sequence - 1) }
     return milliseconds > 0 ? StreamID(milliseconds: milliseconds - 1, sequence: .max) : nil
   }
 
-  /// `milliseconds-sequence`.
+  /// The ID formatted as `milliseconds-sequence`.
   var bytes: [UInt8] {
     withUnsafeTemporaryAllocation(byteCount: 48, alignment: 1) { buffer in
       var position = 48
@@ -51,9 +51,9 @@ struct StreamID: Hashable, Comparable {
     } while rest > 0
   }
 
-  // MARK: - Reading
+  // MARK: - Parsing
 
-  /// An ID as commands take it: `ms-seq`, or `ms` alone for the one with a sequence that is given.
+  /// Parses `ms-seq`, or `ms` with `missingSequence` as the sequence number.
   init?(_ word: Word, missingSequence: UInt64 = 0) {
     guard word.count <= 127 else { return nil }
     let dash = ByteSearch.firstIndex(of: UInt8(ascii: "-"), in: word)
@@ -73,7 +73,7 @@ struct StreamID: Hashable, Comparable {
     self.sequence = sequence
   }
 
-  /// Decimal digits, perhaps behind blanks or a plus, as strtoull takes them.
+  /// Parses a decimal number, allowing leading whitespace and `+` as strtoull does.
   static func number(_ word: Word) -> UInt64? {
     var index = 0
     while index < word.count, word[index] == 0x20 || word[index] >= 9 && word[index] <= 13 {

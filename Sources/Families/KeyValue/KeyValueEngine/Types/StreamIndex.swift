@@ -1,14 +1,14 @@
-/// Nodes by their first IDs, in order: the root of a tree of two levels.
+/// A sorted array of nodes keyed by first ID: the root of a two-level tree.
 ///
 ///     memory ─► [free] [ID ► node] [ID ► node] [ID ► node] [free]
 ///               start ─┘                     count = 3
 ///
-/// Nodes mostly come at the end and go at the beginning, so there is room at both: neither moves
-/// the others.
+/// Nodes are usually added at the end and removed from the front. Free space at both ends lets
+/// these operations avoid moving other slots.
 ///
 /// Invariants:
-/// 1. First IDs ascend strictly.
-/// 2. A node holds no ID below its slot's, and none that is not below the next slot's.
+/// 1. First IDs are strictly ascending.
+/// 2. A node's IDs are at least its slot's ID and less than the next slot's ID.
 struct StreamIndex {
   struct Slot {
     var firstID: StreamID
@@ -23,7 +23,7 @@ struct StreamIndex {
 
   init(heap: Heap) { self.heap = heap }
 
-  /// Frees the slots, not the nodes.
+  /// Frees the slot array, but not the nodes.
   func destroy() {
     if let memory {
       heap.free(UnsafeMutableRawPointer(memory), size: capacity * MemoryLayout<Slot>.stride)
@@ -41,12 +41,11 @@ struct StreamIndex {
 
   @inline(__always)
   private var slots: UnsafeMutablePointer<Slot> {
-    // Callers ask only for slots that there are.
+    // Callers access only existing slots, so `memory` is not nil.
     memory.unsafelyUnwrapped + start
   }
 
-  /// The node that holds an ID if any does: the last that begins at or below it. Nil if all begin
-  /// above.
+  /// The index of the last node whose first ID is at most `id`, or nil if there is none.
   func indexOfNode(for id: StreamID) -> Int? {
     if count > 0, slots[count - 1].firstID <= id { return count - 1 }
     var low = 0
@@ -80,7 +79,8 @@ struct StreamIndex {
     }
   }
 
-  /// Uses the room at the beginning if it is the larger half, else doubles.
+  /// Moves the slots to the front if more than half the array is free there; otherwise doubles the
+  /// capacity.
   private mutating func makeRoom() {
     if let memory, start > capacity / 2 {
       UnsafeMutableRawPointer(memory).copyMemory(

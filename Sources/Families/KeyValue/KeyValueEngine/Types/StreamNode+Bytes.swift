@@ -1,4 +1,4 @@
-/// Reads varints and sized words from memory that is known to hold them.
+/// Reads varints and length-prefixed strings without bounds checks.
 struct RawReader {
   private var place: UnsafeMutableRawPointer
 
@@ -29,7 +29,7 @@ struct RawReader {
   }
 }
 
-/// Writes varints and sized words to memory that has room for them.
+/// Writes varints and length-prefixed strings without bounds checks.
 struct RawWriter {
   private var place: UnsafeMutableRawPointer
 
@@ -63,11 +63,11 @@ struct RawWriter {
   }
 }
 
-/// What elements take in Redis's listpack.
+/// The encoded sizes of elements in Redis's listpack format.
 ///
 /// **Source:** Redis, listpack.c.
 enum PackedSize {
-  /// Total size, count of elements and the end mark.
+  /// The fixed overhead: total size, element count and terminator.
   static let header = 7
 
   @inline(__always)

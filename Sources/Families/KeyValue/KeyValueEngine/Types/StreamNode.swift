@@ -1,17 +1,17 @@
 import EngineAPI
 
-/// A run of a stream's entries in one piece of memory.
+/// Consecutive stream entries in one allocation.
 ///
 /// | offset | size | field |
 /// | --- | --- | --- |
 /// | 0 | 16 | ID of the first entry, deleted or not |
 /// | 16 | 16 | ID of the last entry, deleted or not |
-/// | 32 | 4 | entries that are there |
-/// | 36 | 4 | entries marked as deleted |
-/// | 40 | 4 | capacity for what follows the header |
-/// | 44 | 4 | bytes of it in use |
-/// | 48 | 4 | what the elements would take in Redis's listpack, without its two counts |
-/// | 52 | 4 | where the first entry begins, from here on counted |
+/// | 32 | 4 | live entry count |
+/// | 36 | 4 | deleted entry count |
+/// | 40 | 4 | capacity of the body, which follows the header |
+/// | 44 | 4 | body bytes in use |
+/// | 48 | 4 | size of the equivalent Redis listpack, excluding its two counts |
+/// | 52 | 4 | offset of the first entry in the body |
 /// | 56 | … | fields of the first entry: count as varint, then each as size (varint) and bytes |
 /// | … | … | entries |
 ///
@@ -19,14 +19,14 @@ import EngineAPI
 ///
 /// | size | field |
 /// | --- | --- |
-/// | 4 | size of the entry in all; bit 31: deleted; bit 30: its fields are those of the first entry |
-/// | … | milliseconds above the first ID's, a varint |
+/// | 4 | total entry size; bit 31: deleted; bit 30: same fields as the first entry |
+/// | … | milliseconds minus the first ID's, a varint |
 /// | … | sequence minus the first ID's, a signed varint |
-/// | … | count of fields (varint), then field and value in turn; or, with bit 30, only the values |
+/// | … | field count (varint), then alternating fields and values; with bit 30, only the values |
 ///
-/// **Source:** Redis, t_stream.c. **Differs:** sizes in front instead of listpack elements. Nodes
-/// end where Redis's would, which shows in what `~` trims, so the size that its listpack would have
-/// is kept.
+/// **Source:** Redis, t_stream.c. **Differs:** length prefixes replace listpack elements. Node
+/// boundaries affect approximate (`~`) trimming, so each node tracks the size of Redis's listpack
+/// in order to end at the same entry.
 struct StreamNode: Equatable {
   private(set) var base: UnsafeMutableRawPointer
 
@@ -34,13 +34,13 @@ struct StreamNode: Equatable {
   private static let deletedFlag: UInt32 = 1 << 31
   private static let sameFieldsFlag: UInt32 = 1 << 30
   private static let sizeMask: UInt32 = (1 << 30) - 1
-  /// More than this in one entry is refused, as by Redis.
+  /// The maximum size of one entry, as in Redis.
   static let entrySizeMax = 1 << 30
 
   init(base: UnsafeMutableRawPointer) { self.base = base }
 
-  /// Makes a node without entries whose fields are those of the entry to come.
-  /// - Parameter pairs: fields and values in turn.
+  /// Creates an empty node whose master fields are those of the first entry to be appended.
+  /// - Parameter pairs: alternating fields and values.
   init(firstID: StreamID, pairs: Words, heap: Heap) {
     var size = Varint.sizeBytes(of: UInt64(pairs.count / 2))
     var packedSize = PackedSize.header + PackedSize.integer(Int64(pairs.count / 2))
@@ -88,22 +88,22 @@ struct StreamNode: Equatable {
   private var capacity: Int { word(40) }
   private var usedSize: Int { word(44) }
   private var start: UnsafeMutableRawPointer { base + Self.headerSize }
-  /// Where the entries begin and end.
+  /// The body offset of the first entry. Entries extend to `endOffset`.
   var firstOffset: Int { word(52) }
   var endOffset: Int { usedSize }
 
-  /// The size of the listpack that Redis would have here.
+  /// The size of the equivalent listpack in Redis.
   var packedSize: Int {
     word(48) + PackedSize.integer(Int64(liveCount)) + PackedSize.integer(Int64(deletedCount))
   }
 
-  /// Where ``image`` has the capacity, which differs between nodes that are equal.
+  /// The bytes of ``image`` that hold the capacity, which can differ between equal nodes.
   static let capacityOffsets = 40..<44
 
-  /// What is in use, for snapshots.
+  /// The node's used bytes, for snapshots.
   var image: Word { Word(start: base, count: Self.headerSize + usedSize) }
 
-  /// A node from what ``image`` was; nil if it is none.
+  /// Restores a node from its ``image``. Returns nil if the image is invalid.
   init?(image: Word, heap: Heap) {
     guard image.count > Self.headerSize, let source = image.baseAddress else { return nil }
     base = heap.allocate(image.count)
@@ -117,21 +117,22 @@ struct StreamNode: Equatable {
 
   // MARK: - Entries
 
-  /// One entry, to be read while its node is not changed.
+  /// A decoded entry, valid until its node is modified.
   struct Element {
     var id: StreamID
     var isDeleted: Bool
-    /// Where the entry begins in its node, and where the next one does.
+    /// The entry's offset in its node.
     var offset: Int
     var nextOffset: Int
     fileprivate var fieldCount: Int
-    /// Points at the fields, which are those of the first entry or stand between the values.
+    /// A reader over the field names: the node's master fields, or names interleaved with the
+    /// values.
     fileprivate var fields: RawReader
     fileprivate var values: RawReader?
 
     var pairCount: Int { fieldCount }
 
-    /// Calls with each field and value.
+    /// Calls `body` for each field-value pair.
     @inline(__always)
     func forEachPair(_ body: (Word, Word) -> Void) {
       var fields = fields
@@ -146,7 +147,7 @@ struct StreamNode: Equatable {
     }
   }
 
-  /// The entry that begins at an offset.
+  /// Decodes the entry at a body offset.
   func element(at offset: Int) -> Element {
     let head = (start + offset).loadUnaligned(as: UInt32.self)
     var reader = RawReader(start + offset + 4)
@@ -177,9 +178,9 @@ struct StreamNode: Equatable {
     return result
   }
 
-  // MARK: - Changing
+  // MARK: - Mutation
 
-  /// Puts an entry behind the others.
+  /// Appends an entry.
   mutating func append(_ id: StreamID, _ pairs: Words, heap: Heap) {
     let isSame = hasFields(of: pairs)
     let first = firstID
@@ -222,7 +223,7 @@ struct StreamNode: Equatable {
     setWord(36, UInt32(deletedCount + 1))
   }
 
-  /// Gives back what is not in use.
+  /// Releases unused capacity.
   mutating func shrinkToFit(heap: Heap) {
     if capacity > usedSize { reallocate(capacity: usedSize, heap: heap) }
   }
@@ -248,9 +249,9 @@ struct StreamNode: Equatable {
     return true
   }
 
-  // MARK: - Checking
+  // MARK: - Validation
 
-  /// Whether all sizes lead where they should, so that reading is safe; and the counts are right.
+  /// Whether all lengths are in bounds, so that reading is safe, and the entry counts are correct.
   private var isWellFormed: Bool {
     let bytes = Word(start: start, count: usedSize)
     guard firstOffset <= usedSize, var offset = Self.skipWords(bytes, from: 0, perField: 1) else {

@@ -1,7 +1,7 @@
-/// Strings: inline in the entry up to 44 bytes, as an integer where they read as one, else in a
-/// blob.
+/// String values. They are stored as an integer if possible, inline in the entry up to 44 bytes,
+/// and otherwise in a blob.
 extension Database {
-  /// Sets a key to a string, whatever it held before.
+  /// Sets a key to a string, replacing a value of any type.
   /// - Parameter expiry: nil removes an expiry.
   @discardableResult
   mutating func setString(
@@ -38,8 +38,8 @@ extension Database {
     return rebuild(entry, kind: .integerString, payload: payload, expiry: entry.expiry)
   }
 
-  /// The value of a string as a blob that may be changed in place, made so if it is not one yet.
-  /// Changes that move the blob must be stored with ``storeBlob(_:in:)``.
+  /// Returns a string as a mutable blob, converting it if necessary. If a change reallocates the
+  /// blob, store it with ``storeBlob(_:in:)``.
   mutating func blobForWriting(_ entry: Entry, reserving size: Int) -> (Entry, Blob) {
     if entry.kind == .blobString { return (entry, Blob(payload: entry.payload)) }
     var blob = Blob(capacity: max(size, 0), heap: heap)
@@ -85,7 +85,7 @@ extension Database {
 /// The encodings that a command may choose from for the string that it stores.
 enum StringForm {
   case compact
-  /// Any but `int`.
+  /// Any encoding except `int`.
   case text
   case raw
 }
@@ -98,7 +98,7 @@ extension Entry {
     }
   }
 
-  /// Calls with the bytes of a string entry.
+  /// Calls `body` with the bytes of a string entry.
   @inline(__always)
   func withString<Result>(_ body: (Word) -> Result) -> Result {
     switch kind {

@@ -1,8 +1,7 @@
-/// A hash table as the payload of a set or hash: an ``EntryTable`` in a piece of the heap of its
-/// own.
+/// The payload of a table-encoded set or hash: a separately allocated ``EntryTable``.
 ///
-/// The members of a set are entries of kind `.none`. The fields of a hash are entries of kind
-/// `.inlineString`, the value behind the name, or `.blobString` for long values.
+/// Set members are entries of kind `.none`. Hash fields are entries of kind `.inlineString`, with
+/// the value after the name, or `.blobString` for long values.
 struct TableValue {
   let table: UnsafeMutablePointer<EntryTable>
 
@@ -13,7 +12,7 @@ struct TableValue {
   }
 
   init(payload: UInt64) {
-    // Payloads of tables are made by `payload` below.
+    // A table payload always comes from `payload` below, so it is never null.
     table = UnsafeMutablePointer(bitPattern: UInt(payload)).unsafelyUnwrapped
   }
 
@@ -30,7 +29,7 @@ struct TableValue {
     heap.free(table, size: MemoryLayout<EntryTable>.size)
   }
 
-  /// - Parameter seed: of the copy; nil for the same.
+  /// - Parameter seed: the copy's hash seed, or nil to keep the same one.
   func copy(heap: Heap, seed: UInt64? = nil) -> TableValue {
     let copy = TableValue(
       heap: heap, seed: seed ?? table.pointee.seed, capacity: table.pointee.count)
@@ -48,7 +47,7 @@ struct TableValue {
     return copy
   }
 
-  /// All that the table and its entries take, as the heap counts it.
+  /// The heap usage of the table and its entries in bytes.
   var sizeBytes: Int {
     var size = Heap.chunkSize(of: MemoryLayout<EntryTable>.size)
     size += Heap.chunkSize(of: table.pointee.main.slotCount * 8)

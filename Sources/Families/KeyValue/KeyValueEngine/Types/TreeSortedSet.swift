@@ -1,5 +1,5 @@
-/// A sorted set that is no longer small: a table from members to scores, and a tree that orders
-/// them.
+/// The encoding of a large sorted set: a hash table from member to score, and a tree that orders
+/// the members.
 ///
 ///     payload ─► ┌─────────────┐      ┌───────────────────────────┐
 ///                │ members ────┼────► │ "ann" 3.5 │ "bob" 1 │ …   │  entries of kind `.score`
@@ -8,7 +8,7 @@
 ///
 /// Invariants:
 /// 1. Table and tree hold the same entries.
-/// 2. The payload of each entry is the bits of its score, which is never NaN.
+/// 2. Each entry's payload is the bit pattern of its score, which is never NaN.
 struct TreeSortedSet {
   var members: EntryTable
   var scores: ScoreTree
@@ -27,7 +27,7 @@ struct TreeSortedSet {
 
   var count: Int { scores.count }
 
-  /// Puts in a member that is known to be absent.
+  /// Inserts a member that is known to be absent.
   mutating func insert(_ member: Word, _ score: Double, hash: UInt64) {
     let entry = Entry.make(
       key: member, kind: .score, payload: score.bitPattern, heap: members.heap)
@@ -35,7 +35,7 @@ struct TreeSortedSet {
     scores.insert(score, entry)
   }
 
-  /// Puts in a member, or gives the one that is there another score.
+  /// Inserts a member or updates its score.
   mutating func set(_ member: Word, _ score: Double) {
     let hash = members.hash(member)
     if let entry = members.find(member, hash: hash) {
@@ -51,7 +51,7 @@ struct TreeSortedSet {
     entry.payload = score.bitPattern
   }
 
-  /// Takes out a member of the set and frees it.
+  /// Removes a member and frees its entry.
   mutating func remove(_ entry: Entry) {
     let key = entry.key
     scores.remove(entry.score, entry)
@@ -59,7 +59,7 @@ struct TreeSortedSet {
     entry.free(members.heap)
   }
 
-  // MARK: - Behind a payload
+  // MARK: - Payload allocation
 
   static func make(heap: Heap, seed: UInt64, capacity: Int = 0) -> UnsafeMutablePointer<Self> {
     let set = heap.allocate(MemoryLayout<Self>.size).bindMemory(to: Self.self, capacity: 1)
@@ -68,7 +68,7 @@ struct TreeSortedSet {
   }
 
   static func at(payload: UInt64) -> UnsafeMutablePointer<Self> {
-    // Payloads of the kind are made from what `make` returns.
+    // A sorted set payload always comes from `make`, so it is never null.
     UnsafeMutablePointer(bitPattern: UInt(payload)).unsafelyUnwrapped
   }
 

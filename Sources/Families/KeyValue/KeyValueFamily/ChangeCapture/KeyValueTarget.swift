@@ -1,8 +1,8 @@
 import ChangeCapture
 import EngineAPI
 
-/// A hash for each row: `customers:7`. Changes of a row come in their order, so the last one stays,
-/// however often they come.
+/// A CDC target that stores each row as a hash, such as `customers:7`. A row's changes arrive in
+/// order, so redelivery is idempotent.
 struct KeyValueTarget: ChangeTarget {
   let family = "kv"
 

@@ -29,7 +29,7 @@ struct CommandCoordinator {
     } else if resolver.merging != .lastWriteWins || !command.isBlindWrite {
       states = try read(command.addresses)
     }
-    // The command runs inside of a wait, so that it runs once even if this function runs again.
+    // The command runs inside a wait, so it executes only once even if this function is re-entered.
     return try run.waiter.wait { (done: @escaping Completion<Outcome>) in
       do throws(EngineError) {
         try checkConflicts(in: states)
@@ -76,7 +76,7 @@ struct CommandCoordinator {
   }
 
   /// Reads keys in token order, until it has visited `countMin` of them in any database.
-  /// - Returns: also the token at which to continue; nil at the end of the ring.
+  /// - Returns: the states, and the token at which to continue (nil at the end of the ring).
   private func readRange(from start: Int64, of databases: [Int], countMin: Int) throws(EngineError)
     -> (states: States, next: Int64?)
   {
@@ -239,7 +239,7 @@ struct CommandCoordinator {
 }
 
 extension EngineError {
-  /// NOREPLICAS in place of CLUSTERDOWN, which is the error of a read.
+  /// Converts the read error CLUSTERDOWN to the write error NOREPLICAS.
   var asWriteFailure: EngineError {
     let errors = ReplicationSupport.redis.errors
     guard code == errors.unread.code else { return self }

@@ -2,7 +2,7 @@ import EngineAPI
 import KeyValueEngine
 import Topologies
 
-/// Gives the versions of a key their meaning under one `merge=` setting.
+/// Resolves the versions of a key according to the `merge=` setting.
 struct ConflictResolver {
   private static let textLengthMax = 60
 
@@ -12,7 +12,7 @@ struct ConflictResolver {
 
   var convergent: ConvergentValues { ConvergentValues(codec: codec) }
 
-  /// The value that a command sees. Of several siblings, it is the newest.
+  /// The value that a command sees. If there are siblings, it is the newest one.
   func value(of state: KeyState, at now: Int64) throws(EngineError) -> EncodedValue? {
     guard merging == .crdt else { return state.siblings(at: now).last?.value }
     return try convergent.value(of: state).flatMap { $0.isLive(at: now) ? $0 : nil }

@@ -77,7 +77,7 @@ struct ConvergentValues {
     }
   }
 
-  /// Replaces everything that was read.
+  /// An update that replaces every part in the state that was read.
   func replacing(_ state: KeyState, with value: EncodedValue?) throws(EngineError) -> KeyUpdate {
     var update = KeyUpdate(base: state)
     update.base.removeAll()

@@ -3,15 +3,15 @@ import KeyValueEngine
 import Topologies
 
 /// A client of the kv ring. Its session is on its current coordinator, and its settings move with
-/// it. Commands without keys, such as INFO and CONFIG, concern only that node. A session that
-/// names a node, such as `@n2`, starts with the settings of the client's own session.
+/// it. Commands without keys, such as INFO and CONFIG, affect only that node. A session that names
+/// a node, such as `@n2`, starts with the settings of the client's own session.
 final class DynamoConnection: RingConnection {
   private let name: String
   private let ring: DynamoRing
   private let cluster: RingCluster
   private let resolver: ConflictResolver
   private let contexts = SiblingContexts()
-  /// A session does not keep its engine alive.
+  /// Retained here because a session does not keep its engine alive.
   private var node: KeyValueNode
   private var session: any ClusterNodeSession
 

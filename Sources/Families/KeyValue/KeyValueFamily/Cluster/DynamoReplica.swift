@@ -39,7 +39,7 @@ final class DynamoReplica: Replica {
   }
 
   var engine: any Engine { node.engine }
-  /// A replica that forgot one of its writes would use the same dot for another.
+  /// A replica that lost one of its writes in a crash would reuse its dot for another write.
   var syncsEveryWrite: Bool { true }
 
   func sizeBytes(of table: UInt32) -> Int { tree.sizeBytes }
@@ -99,7 +99,7 @@ final class DynamoReplica: Replica {
     } catch { throw error.engineError }
   }
 
-  /// About `countMax` keys. A page never ends between two keys with the same token.
+  /// Reads about `countMax` keys. A page never ends between two keys with the same token.
   func page(in tokens: ClosedRange<Int64>, after key: [UInt8]? = nil, countMax: Int)
     throws(EngineError) -> ReplicaPage
   {
@@ -141,7 +141,7 @@ final class DynamoReplica: Replica {
 }
 
 extension Replica {
-  /// Every replica of the kv ring is one.
+  /// Downcasts the replica. Every replica of the kv ring is a ``DynamoReplica``.
   var dynamo: DynamoReplica {
     guard let replica = self as? DynamoReplica else { preconditionFailure("not a kv replica") }
     return replica
@@ -149,7 +149,7 @@ extension Replica {
 }
 
 extension Environment {
-  /// For an engine whose data is stored elsewhere.
+  /// A copy of this environment with an empty disk, for an engine whose data is stored elsewhere.
   var withEmptyDisk: Environment {
     Environment(
       time: time, disk: MemoryDisk(), budget: budget, seed: seed, callDepthMax: callDepthMax)

@@ -10,7 +10,8 @@ import Topologies
 /// Loupe's own function instead of MD5.
 final class DynamoRing: RingDatabase {
   let keys: RingTable
-  /// For each session that names no node: returns the commands that restore its settings.
+  /// For each session that is not pinned to a node, a function that returns the commands to restore
+  /// its settings.
   var clientSettings: [String: () -> [String]?] = [:]
   private let settings: RingSettings
   private let replicaCount: Int
@@ -103,7 +104,7 @@ final class DynamoRing: RingDatabase {
     }
   }
 
-  /// There is no schema.
+  /// Does nothing, because there is no schema to synchronize.
   func synchronize(_ cluster: RingCluster) {}
 
   func connect(named name: String, to cluster: RingCluster) throws(EngineError)

@@ -133,12 +133,12 @@ extension KeyAddress {
 }
 
 extension Int64 {
-  /// The distance from the lowest token. It is also the cursor of SCAN.
+  /// The token's distance from the lowest token, also used as the SCAN cursor.
   var ringOffset: UInt64 { UInt64(bitPattern: self ^ .min) }
 
   init(ringOffset: UInt64) { self = Int64(bitPattern: ringOffset) ^ .min }
 
-  /// Eight bytes that sort as the numbers do.
+  /// An order-preserving 8-byte encoding.
   var orderedBytes: [UInt8] { Swift.withUnsafeBytes(of: ringOffset.bigEndian) { Array($0) } }
 
   init(orderedBytes: some Sequence<UInt8>) {

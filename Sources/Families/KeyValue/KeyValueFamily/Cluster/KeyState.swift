@@ -1,15 +1,15 @@
 import EngineAPI
 import KeyValueEngine
 
-/// Identifies one write to a key: the replica that led it, and that replica's count of them.
+/// Identifies one write to a key by the replica that led it and that replica's write counter.
 struct Dot: Hashable {
   var node: Int
   var counter: Int
 }
 
-/// For each node, the number of its writes to one key that are known.
+/// For each node, the number of its writes to one key that have been seen.
 struct VersionVector: Hashable {
-  /// Indexed by node, without trailing zeros.
+  /// The counter of each node, without trailing zeros.
   private(set) var counters: [Int] = []
 
   func contains(_ dot: Dot) -> Bool {
@@ -32,7 +32,7 @@ struct VersionVector: Hashable {
     return dot
   }
 
-  /// `[n1:2 n3:1]`.
+  /// The vector formatted as `[n1:2 n3:1]`.
   var text: String {
     let parts = counters.enumerated().filter { $1 > 0 }.map { "n\($0 + 1):\($1)" }
     return "[\(parts.joined(separator: " "))]"
@@ -50,7 +50,7 @@ struct PNCounter: Equatable {
     var subtracted: Int64 = 0
   }
 
-  /// Indexed by node.
+  /// One slot per node.
   var slots: [Slot] = []
 
   var value: Int64 { slots.reduce(0) { $0 &+ $1.added &- $1.subtracted } }
@@ -79,7 +79,7 @@ struct PNCounter: Equatable {
 struct KeyState: Equatable {
   enum Content: Hashable {
     case value(EncodedValue)
-    /// Only with `merge=lww`.
+    /// A deletion marker, used only with `merge=lww`.
     case tombstone
     // The remaining cases are the parts of a value with `merge=crdt`.
     case member([UInt8])
@@ -96,14 +96,14 @@ struct KeyState: Equatable {
     /// With `merge=siblings`: this write and the writes that it descends from.
     var history = VersionVector()
 
-    /// By timestamp. The dot breaks ties, so that all replicas agree on the order.
+    /// Orders versions by timestamp. The dot breaks ties, so that all replicas agree on the order.
     func precedes(_ other: Version) -> Bool {
       (timestamp, dot.node, dot.counter) < (other.timestamp, other.dot.node, other.dot.counter)
     }
   }
 
   var clock = VersionVector()
-  /// The oldest first.
+  /// The live versions, oldest first.
   var versions: [Version] = []
   var increments = PNCounter()
   /// The increments that a later SET or DEL has observed, and that therefore no longer count.
@@ -130,7 +130,7 @@ struct KeyState: Equatable {
 
   mutating func removeAll() { (versions, canceledIncrements) = ([], increments) }
 
-  /// The distinct whole values that have not expired, the oldest first.
+  /// The distinct whole values that have not expired, oldest first.
   func siblings(at now: Int64) -> [(value: EncodedValue, clock: VersionVector)] {
     var found: [(value: EncodedValue, clock: VersionVector)] = []
     for version in versions {
@@ -145,7 +145,7 @@ struct KeyState: Equatable {
   }
 }
 
-/// A write that waits for its leader, the replica that assigns its dots.
+/// A write that has not been assigned dots yet. Its leader replica assigns them.
 struct KeyUpdate {
   /// The state that the coordinator read, without the versions that the write replaces.
   var base: KeyState

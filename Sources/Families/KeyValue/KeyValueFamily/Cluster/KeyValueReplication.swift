@@ -11,7 +11,7 @@ extension ReplicationSupport {
     support.errors.unread = ("CLUSTERDOWN", "The cluster is down")
     support.rollbackStatements = ["DISCARD", "UNWATCH"]
     support.sessionStatuses = ["OK", "QUEUED"]
-    // EXEC has ended its transaction, even if it only read.
+    // EXEC cannot be retried, because it ends its transaction even if that only read.
     support.isRetryable = { $0.commandWords.first != "EXEC" }
     support.followerWait = { statement in
       let words = statement.commandWords

@@ -1,7 +1,7 @@
 import EngineAPI
 import KeyValueEngine
 
-/// What a coordinator must know about a command: which keys it needs, and how it uses them.
+/// A command as the coordinator sees it: the keys it needs and how it uses them.
 struct RingCommand {
   /// Commands that block, or that need all nodes to agree on one order.
   private static let leaderCommands: Set = [
@@ -15,7 +15,7 @@ struct RingCommand {
   let description: CommandDescription
   /// The session's database.
   let database: Int
-  /// In lowercase.
+  /// The command name, in lowercase.
   let name: String
 
   init(_ description: CommandDescription, in database: Int) {
@@ -51,7 +51,7 @@ struct RingCommand {
     throw EngineError("ERR", .limit, "ERR a key in a quorum cluster has at most 32 MiB")
   }
 
-  /// The keys that it names, each once.
+  /// The distinct keys that the command names.
   var addresses: [KeyAddress] {
     guard description.name != nil, !["spublish", "sunsubscribe"].contains(name) else { return [] }
     var found = description.keys.map { KeyAddress($0, in: database) }
@@ -69,7 +69,7 @@ struct RingCommand {
     Int(option(index)).flatMap { (0..<KeyAddress.databaseCount).contains($0) ? $0 : nil }
   }
 
-  /// The databases of which it needs every key.
+  /// The databases in which the command reads every key.
   var scannedDatabases: [Int] {
     switch description.name {
     case "keys", "dbsize", "randomkey", "flushdb": [database]

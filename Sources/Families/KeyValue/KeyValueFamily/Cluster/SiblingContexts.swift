@@ -1,17 +1,18 @@
 import KeyValueEngine
 
-/// The conflicts that one session has seen. Dynamo returns this context with a read, and the client
-/// passes it to its next write. A Redis command has no place for it, so the session keeps it.
+/// The causal contexts of the conflicts that one session has seen. Dynamo returns a context with a
+/// read, and the client passes it to its next write. Redis commands have no argument for it, so the
+/// session stores it.
 final class SiblingContexts {
   private struct Context {
     var clock = VersionVector()
-    /// The session's last write, if that left siblings behind.
+    /// The session's last write, if siblings remained after it.
     var ownWrite: Dot?
   }
 
   private var contexts: [KeyAddress: Context] = [:]
 
-  /// The session has been shown a key's value, or all of its siblings.
+  /// Records that the session has read a key's value, or all of its siblings.
   func noteRead(of state: KeyState, at address: KeyAddress, isConflict: Bool) {
     contexts[address] = isConflict ? Context(clock: state.clock) : nil
   }

@@ -32,7 +32,7 @@ final class KeyValueRouter: ShardRouter {
       hint: "MOVE KEY 0 moves a key to database 0.")
   }
 
-  // Statements.
+  // MARK: - Statements
 
   func execute(_ statement: ClientStatement, for client: ShardClient, on cluster: ShardedEngine)
     throws(EngineError) -> Outcome
@@ -63,7 +63,8 @@ final class KeyValueRouter: ShardRouter {
     return session
   }
 
-  /// Tells a shard which keys it owns. A split changes that, and a restart makes a new engine.
+  /// Sets a shard's key ownership. Called again after a split, which changes it, and after a
+  /// restart, which creates a new engine.
   private func enterClusterMode(at node: Int, _ cluster: ShardedEngine) throws(EngineError) {
     let mode = ClusterMode { [map = cluster.map] name in
       let key = map.key(of: name)
@@ -91,14 +92,14 @@ final class KeyValueRouter: ShardRouter {
       guard let cluster, let home = try? cluster.home(), home != node else { return }
       Self.engine(at: home, cluster)?.deliver(message, to: channel)
     }
-    // CONFIG SET is not stored, so a new or restarted shard takes the setting from another one.
+    // CONFIG SET is not persisted, so a new or restarted shard copies the setting from another one.
     let others = cluster.serving.lazy.filter { $0 != node }.compactMap {
       Self.engine(at: $0, cluster)
     }
     if let other = others.first { engine.notificationMask = other.notificationMask }
   }
 
-  /// Nil for a shard that is not running.
+  /// A shard's engine, or nil if the shard is not running.
   private static func engine(at node: Int, _ cluster: ShardedEngine) -> (any PublishingEngine)? {
     (try? cluster.running(at: node))?.engine as? any PublishingEngine
   }
@@ -158,7 +159,7 @@ final class KeyValueRouter: ShardRouter {
   {
     let invalid = EngineError("ERR", .usage, "invalid cursor")
     guard let cursor = UInt64(String(decoding: words[1], as: UTF8.self)) else { throw invalid }
-    // The first shard has another number than 0 after a merge.
+    // After a merge, the first shard's number may not be 0.
     let node = cursor == 0 ? cluster.serving[0] : Int(cursor % 100)
     guard cluster.serving.contains(node) else { throw invalid }
     client.route.reason = "SCAN visits the shards one after another"
@@ -190,7 +191,7 @@ final class KeyValueRouter: ShardRouter {
     }
   }
 
-  // Keys.
+  // MARK: - Keys
 
   /// The shard that owns some keys; nil if there are none.
   /// - Throws: `CROSSSLOT`.
@@ -261,7 +262,7 @@ final class KeyValueRouter: ShardRouter {
       guard case .reply(.bulk(let value)) = try old.execute(words: [Array("DUMP".utf8), name]),
         case .reply(let end) = try old.execute(words: [Array("PEXPIRETIME".utf8), name])
       else { continue }
-      // 0 is for ever.
+      // A TTL of 0 means no expiry.
       let milliseconds = Array("\(max(0, end.count ?? 0))".utf8)
       try move(
         [
@@ -273,7 +274,7 @@ final class KeyValueRouter: ShardRouter {
 }
 
 extension ShardMap {
-  /// With `list=`, a key is placed by its prefix up to the first colon: `eu` of `eu:cart:7`.
+  /// With `list=`, the shard key is the prefix up to the first colon: `eu` for `eu:cart:7`.
   fileprivate func key(of name: [UInt8]) -> ShardKey {
     let part = spread == .list ? name.prefix { $0 != UInt8(ascii: ":") } : name[...]
     return ShardKey(String(decoding: part, as: UTF8.self))

@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// A line for `rabbitmqadmin`, whose options and `name=value` arguments have all been checked.
+/// A parsed `rabbitmqadmin` command line, with validated options and `name=value` arguments.
 ///
 /// Version 2 of the tool writes `name=value` as `--name value`; both are accepted.
 struct AdminLine {
   let verb: String
-  /// What the verb acts on, such as `queue`; empty for `publish` and `get`.
+  /// The object type that the verb acts on, such as `queue`; empty for `publish` and `get`.
   let kind: String
   /// The columns of a listing.
   private(set) var columns: [String] = []
@@ -79,7 +79,7 @@ struct AdminLine {
       }
       try set(name, String(word.dropFirst(name.count + 1)))
     }
-    // Beside `password=…`, the option `--password` is that of the login.
+    // If `password=…` is given, `--password` is the login password instead.
     for name in names where name != "password" || values[name] == nil {
       if let value = arguments.option(Self.option(for: name).name) { try set(name, value) }
     }

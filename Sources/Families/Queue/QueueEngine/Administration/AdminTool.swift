@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// Lines for `rabbitmqadmin`: each does what its command does, on a connection of its own.
+/// Implements `rabbitmqadmin`. Each invocation runs the equivalent command on a temporary
+/// connection.
 enum AdminTool {
   static let name = "rabbitmqadmin"
   /// What each `ackmode` does with the fetched messages.
@@ -31,7 +32,7 @@ enum AdminTool {
       }
       return outcome
     } catch {
-      // What an error closes is the tool's own connection.
+      // Clear the scope, because the error closes only the tool's temporary connection.
       var error = error
       error.scope = nil
       throw error
@@ -77,7 +78,7 @@ enum AdminTool {
     throw .usage("mandatory argument \"\(name)\" required", hint: "\(name)=…")
   }
 
-  /// `name=value` words that are there, handed on under the same names.
+  /// Forwards the named arguments that are present, as `name=value` words.
   private static func passed(_ names: [String], _ line: AdminLine) -> [String] {
     names.compactMap { name in line.named(name).map { "\(name)=\($0)" } }
   }
@@ -93,7 +94,7 @@ enum AdminTool {
   private static func declare(_ kind: String, _ line: AdminLine, _ session: QueueSession)
     throws(EngineError) -> Outcome
   {
-    // What is made with this tool is durable, unless it says otherwise.
+    // Objects declared with this tool are durable by default.
     let durable = "durable=\(line.named("durable") ?? "true")"
     switch kind {
     case "exchange":
@@ -177,7 +178,7 @@ enum AdminTool {
     return .tag(isRouted ? "Message published" : "Message published but NOT routed", notices: [])
   }
 
-  /// Fetches messages; they go back to the queue unless `ackmode` says otherwise.
+  /// Fetches messages, and requeues them unless `ackmode` specifies otherwise.
   private static func get(_ line: AdminLine, _ session: QueueSession) throws(EngineError)
     -> Outcome
   {
@@ -192,7 +193,7 @@ enum AdminTool {
 }
 
 extension QueueSession {
-  /// Runs the prompt command that a `rabbitmqadmin` line stands for. Both take values as text.
+  /// Runs the prompt command equivalent to a `rabbitmqadmin` line. Both take values as text.
   fileprivate func perform(_ words: [String]) throws(EngineError) -> Outcome {
     try perform(try QueueRequest(words: words.map { Array($0.utf8) }))
   }

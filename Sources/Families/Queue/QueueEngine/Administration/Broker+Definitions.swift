@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Taking up definitions: from the journal, a checkpoint, or a file.
+/// Applies definitions from the journal, a checkpoint or a file.
 extension Broker {
-  /// Adds what a definition says, unless it is there.
-  /// - Throws: where it makes no sense.
+  /// Creates the object that a definition describes, unless it exists.
+  /// - Throws: if the definition is invalid.
   func add(_ definition: Definition) throws(EngineError) {
     changeCount += 1
     switch definition.kind {
@@ -150,7 +150,7 @@ extension Broker {
     }
     try cluster?.check(plan, resource)
     plan.isExclusive = cluster?.applied?.isExclusive == true
-    // A number is the journal's own: in a file it means nothing.
+    // Queue numbers are internal to the journal, so they are ignored in imported files.
     let number =
       wal.isReplaying ? definition.number("number").map { UInt64($0.magnitude) } : nil
     let queue = makeQueue(plan, number: number, in: host)
@@ -190,7 +190,7 @@ extension Broker {
     return (source, destination)
   }
 
-  /// Removes what a definition names, if it is there.
+  /// Removes the object that a definition names, if it exists.
   func drop(_ definition: Definition) throws(EngineError) {
     changeCount += 1
     let name = definition.json["name"]?.stringValue ?? ""
@@ -214,7 +214,7 @@ extension Broker {
   }
 }
 
-/// Removing what is no queue and no exchange.
+/// Deletion of virtual hosts, users, permissions and policies.
 extension Broker {
   func delete(_ host: VirtualHost) throws(EngineError) {
     for connection in sortedConnections where connection.host === host {

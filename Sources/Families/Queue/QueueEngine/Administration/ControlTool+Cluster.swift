@@ -65,7 +65,8 @@ extension ControlTool {
   /// queue's node as part of its `pid`.
   static let clusterQueueColumns = ["node", "leader", "members", "online"]
 
-  /// A queue's row in a cluster: its definition from this node, and its contents from its holder.
+  /// A queue's row in a cluster: its definition from this node, and its contents from the node that
+  /// hosts it.
   static func clusterCells(of queue: Queue, _ broker: Broker, _ placement: QueuePlacement)
     -> ListRows.Cells
   {

@@ -41,7 +41,7 @@ extension ControlTool {
     }
   }
 
-  /// `rabbitmq-plugins`. It accepts only the enabling of what is built in.
+  /// `rabbitmq-plugins`. It only accepts enabling plugins that are built in.
   static func runPluginsTool(_ parts: ArraySlice<[UInt8]>) throws(EngineError) -> Outcome {
     let builtIn = ["rabbitmq_management", "rabbitmq_delayed_message_exchange"]
     let words = parts.map { String(decoding: $0, as: UTF8.self) }

@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension ControlTool {
-  /// Settings for many queues at once.
+  /// The subcommands that manage policies and operator policies.
   static let policyTasks: [Order] = [
     policyTask("set_policy", isOperators: false),
     policyTask("set_operator_policy", isOperators: true),
@@ -83,7 +83,8 @@ extension ControlTool {
   private static let definitionsFormat = ToolOption(
     "--format", nil, .oneOf(["json"], hint: "Definitions are read and written as JSON."))
 
-  /// Queues from outside, and definitions as a file.
+  /// The subcommands that purge and delete queues, close connections, and import and export
+  /// definitions.
   static let queueTasks: [Order] = [
     Order(
       name: "purge_queue", wordCount: 1, syntax: "[-p VHOST] QUEUE",

@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// Lines for `rabbitmqctl`, as they stand in manuals and scripts.
+/// Implements `rabbitmqctl`, with the syntax used in RabbitMQ's manuals and in scripts.
 enum ControlTool {
   static let name = "rabbitmqctl"
 
-  /// What a line may ask for.
+  /// A subcommand's definition and implementation.
   struct Order: Sendable {
     var name: String
-    /// How many words must follow.
+    /// The number of required arguments.
     var wordCount: Int
     var syntax: String
     var summary: String
-    /// How many more words may follow.
+    /// The maximum number of optional arguments.
     var optionalCount = 0
-    /// Besides ``ToolOption/control``.
+    /// The options accepted in addition to ``ToolOption/control``.
     var options: [ToolOption] = []
     var run: @Sendable (ToolCall) throws(EngineError) -> Outcome
   }
@@ -118,7 +118,7 @@ enum ControlTool {
 }
 
 extension ControlTool {
-  /// What there is.
+  /// The subcommands that list broker objects.
   private static let listTasks: [Order] = [
     Order(
       name: "list_queues", wordCount: 0, syntax: "[-p VHOST] [COLUMN …]",
@@ -187,7 +187,7 @@ extension ControlTool {
     },
   ]
 
-  /// Who may connect.
+  /// The subcommands that manage users.
   private static let userTasks: [Order] = [
     Order(
       name: "add_user", wordCount: 1, syntax: "USER [PASSWORD]",
@@ -262,7 +262,7 @@ extension ControlTool {
     },
   ]
 
-  /// Virtual hosts, and who may do what in them.
+  /// The subcommands that manage virtual hosts and permissions.
   private static let hostTasks: [Order] = [
     Order(
       name: "add_vhost", wordCount: 1, syntax: "VHOST [--description TEXT] [--tags TAG,…]",

@@ -1,17 +1,17 @@
 import EngineAPI
 
-/// One thing that a broker is told once and keeps: a queue, a user, a policy.
+/// A piece of persistent broker metadata, such as a queue, a user or a policy.
 ///
-/// The JSON is that of `definitions.json`, so the journal, a checkpoint and a file of RabbitMQ say
-/// the same in the same words. Only the journal also has a queue's `number`, and
-/// `arguments.typed` for arguments that JSON cannot represent.
+/// It uses the JSON format of `definitions.json`, so the journal, checkpoints and RabbitMQ's export
+/// files share one representation. The journal adds a queue's `number`, and `arguments.typed` for
+/// arguments that JSON cannot represent.
 struct Definition: Equatable, Sendable {
-  /// What is defined; the raw value stands in the journal.
+  /// The kind of object defined. The raw value is stored in the journal.
   enum Kind: UInt8, CaseIterable, Sendable {
     case host = 1
     case user, permission, policy, operatorPolicy, exchange, queue, binding, setting
 
-    /// The member of `definitions.json` that lists them; nil for what RabbitMQ does not know.
+    /// The `definitions.json` member that lists this kind, or nil if there is none.
     var member: String? {
       switch self {
       case .host: "vhosts"
@@ -25,7 +25,7 @@ struct Definition: Equatable, Sendable {
       }
     }
 
-    /// In a sentence.
+    /// The kind's name in messages.
     var word: String {
       switch self {
       case .host: "vhost"
@@ -38,7 +38,7 @@ struct Definition: Equatable, Sendable {
   var kind: Kind
   var json: JSON
 
-  /// - Parameter arguments: of an exchange, a queue or a binding.
+  /// - Parameter arguments: the argument table of an exchange, a queue or a binding.
   init(_ kind: Kind, _ json: JSON, arguments: FieldTable? = nil) {
     (self.kind, self.json) = (kind, json)
     guard let arguments, case .object(var members) = json else { return }
@@ -125,9 +125,9 @@ struct Definition: Equatable, Sendable {
   }
 }
 
-/// Reading the members of a definition.
+/// Typed accessors for a definition's JSON members.
 extension Definition {
-  /// - Throws: `usage` where the member is missing, or no text.
+  /// - Throws: `usage` if the member is missing or is not a string.
   func text(_ name: String) throws(EngineError) -> String {
     guard let text = json[name]?.stringValue else {
       throw .usage("a \(kind.word) without '\(name)': \(json.serialized().prefix(200))")
@@ -154,7 +154,7 @@ extension Definition {
     if case .number(let digits)? = json[name] { Int(digits) } else { nil }
   }
 
-  /// Texts in a list, or apart by commas, as older releases wrote them.
+  /// Reads a list of strings, either a JSON array or the comma-separated form of older releases.
   func words(_ name: String) -> [String] {
     switch json[name] {
     case .array(let elements): elements.compactMap(\.stringValue)

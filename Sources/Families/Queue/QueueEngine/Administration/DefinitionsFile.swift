@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// `definitions.json`: what `rabbitmqctl export_definitions` and the management page write.
+/// The `definitions.json` format of `rabbitmqctl export_definitions` and the management UI.
 enum DefinitionsFile {
-  /// The file as one line of text.
+  /// The exported definitions as a single row of JSON text.
   static func rows(_ broker: Broker) -> RowList {
     var batch = RowBatch(columnCount: 1)
     batch.append(json(broker).serialized())
@@ -48,8 +48,8 @@ enum DefinitionsFile {
     ]
   }
 
-  /// Adds what a file defines. What this broker does not have is left out, and told.
-  /// - Returns: what was taken up, in words.
+  /// Imports a definitions file. Unsupported definitions are skipped with a notice.
+  /// - Returns: a summary of the imported definitions.
   static func take(_ bytes: [UInt8], _ broker: Broker) throws(EngineError) -> Outcome {
     let file: JSON
     do throws(JSON.SyntaxError) { file = try JSON(parsing: bytes) } catch {
@@ -58,7 +58,7 @@ enum DefinitionsFile {
     guard case .object(let members) = file else {
       throw .usage("the definitions are not a JSON object")
     }
-    // A file of one virtual host does not name it.
+    // An export of a single virtual host has no `vhosts` member, so accept any known member.
     let known = Set(Definition.Kind.allCases.compactMap(\.member) + ["parameters"])
     guard members.contains(where: { known.contains($0.name) }) else {
       throw .usage("the file contains no queues, exchanges or other known definitions")
@@ -69,7 +69,7 @@ enum DefinitionsFile {
       notices: notices)
   }
 
-  /// - Returns: how many definitions of each kind were added, in words, and which were skipped.
+  /// - Returns: a summary of the counts added for each kind, and notices about skipped definitions.
   static func add(_ file: JSON, to broker: Broker) throws(EngineError)
     -> (counts: [String], notices: [String])
   {
@@ -90,7 +90,7 @@ enum DefinitionsFile {
     return (said, notices)
   }
 
-  /// - Returns: how many were taken up.
+  /// - Returns: the number of definitions imported.
   private static func take(
     _ listed: [JSON], _ kind: Definition.Kind, _ broker: Broker, _ notices: inout [String]
   ) throws(EngineError) -> Int {
@@ -100,7 +100,7 @@ enum DefinitionsFile {
         try broker.add(Definition(kind, json))
         count += 1
       } catch {
-        // A binding may lead to a queue that was left out.
+        // A binding may refer to a queue that was skipped.
         let isLost = kind == .binding && error.category == .usage && !notices.isEmpty
         guard error.category == .unsupported || isLost else { throw error }
         let name = json["name"]?.stringValue ?? json["destination"]?.stringValue ?? ""

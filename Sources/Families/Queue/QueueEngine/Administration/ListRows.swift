@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// Rows of a listing, of which some columns were asked for.
+/// The rows of a listing, projected onto the requested columns.
 ///
-/// As `rabbitmqctl` does, a column is asked for by its name, and an unknown one is refused.
+/// As in `rabbitmqctl`, columns are selected by name, and an unknown name is an error.
 struct ListRows {
-  /// What a row can tell: a name and the cell's text.
+  /// All cells of a row, as column name and text.
   typealias Cells = [(name: String, text: String)]
 
   private var rows: [Cells] = []
@@ -25,7 +25,7 @@ struct ListRows {
   }
 }
 
-/// What `rabbitmqctl` lists, under its names.
+/// The listings of `rabbitmqctl`, with its column names.
 extension ControlTool {
   static let queueColumns = [
     "name", "durable", "auto_delete", "arguments", "policy", "operator_policy",

@@ -1,7 +1,7 @@
 import Digests
 
 /// Password hashes in RabbitMQ's format: four bytes of salt, then the digest of salt and password.
-/// New hashes use SHA-256. Imported ones can use SHA-512 or MD5, which their length shows.
+/// New hashes use SHA-256. Imported ones may use SHA-512 or MD5, which are identified by length.
 enum Password {
   private static let digestsByHashLength: [Int: Digest] = [36: .sha256, 68: .sha512, 20: .md5]
 
@@ -14,7 +14,7 @@ enum Password {
     "rabbit_password_hashing_" + (digestsByHashLength[hash.count] ?? .sha256).rawValue
   }
 
-  /// As in RabbitMQ, a blank password is never right: a user without a password cannot log in.
+  /// As in RabbitMQ, a blank password never matches: a user without a password cannot log in.
   static func isRight(_ password: String, for hash: [UInt8]) -> Bool {
     guard !password.isEmpty, let digest = digestsByHashLength[hash.count] else { return false }
     return self.hash(password, salt: Array(hash[..<4]), digest: digest) == hash

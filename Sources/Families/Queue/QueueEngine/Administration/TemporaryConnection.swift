@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What `rabbitmqadmin` and the management API share: both use a connection for one command.
+/// Single-command connections, used by `rabbitmqadmin` and the management API.
 extension QueueEngine {
   /// Runs `work` on a new connection, and closes it.
   func withConnection<Result>(

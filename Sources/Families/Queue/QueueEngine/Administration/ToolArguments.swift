@@ -5,9 +5,9 @@ import EngineAPI
 /// An option that is not known is refused here, before the command does anything.
 struct ToolArguments {
   private(set) var words: [String] = []
-  /// By long name, in the order in which they were given.
+  /// The options by long name, in command-line order.
   private var options: [(name: String, value: String)] = []
-  /// Behind the line: the file that `\copy` brings.
+  /// The contents of the file that `\copy` attaches to the command.
   var attachment: [UInt8] = []
 
   /// - Parameter known: the options of all of the tool's commands; see ``requireOptions``.

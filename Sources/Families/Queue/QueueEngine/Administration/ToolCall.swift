@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// One line for a tool, ready to be done.
+/// A parsed tool invocation, ready to run.
 struct ToolCall {
   let session: QueueSession
-  /// Behind the command's name.
+  /// The arguments after the subcommand name.
   let words: [String]
   let arguments: ToolArguments
   let hostName: String
@@ -22,7 +22,7 @@ struct ToolCall {
     throw ControlTool.refused("User \"\(name)\" does not exist")
   }
 
-  /// The columns that were asked for, or those that are shown otherwise.
+  /// The requested columns, or the default columns if none were requested.
   func columns(_ known: [String], _ shown: [String]) throws(EngineError) -> [String] {
     for word in words where !known.contains(word) {
       throw .usage(

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// A line for one of RabbitMQ's own tools, as it is pasted from a shell: behind `sudo` or
-/// `docker exec`, and over several lines where a quote is open or a `\` stands at the end.
+/// Recognizes a RabbitMQ CLI command pasted from a shell. It may follow `sudo` or `docker exec`,
+/// and may span lines with an open quote or a trailing `\`.
 enum ToolLine {
   private static let tools = [
     ControlTool.name, AdminTool.name, "rabbitmq-diagnostics", "rabbitmq-plugins",
@@ -10,7 +10,7 @@ enum ToolLine {
   private static let wrappers = ["sudo", "docker", "docker-compose", "podman", "kubectl"]
   private static let firstWordLengthMax = 100
 
-  /// The tool that some words call, and what is handed to it; nil if they call none.
+  /// The tool that the words invoke and its arguments, or nil if they invoke none.
   static func find(_ words: [[UInt8]]) -> (tool: String, arguments: ArraySlice<[UInt8]>)? {
     for (index, word) in words.enumerated() {
       let name = name(word[...])
@@ -20,7 +20,7 @@ enum ToolLine {
     return nil
   }
 
-  /// A program's name without its folder and its ending.
+  /// A program's name without its directory and extension.
   private static func name(_ word: ArraySlice<UInt8>) -> String {
     let start = word.lastIndex { $0 == UInt8(ascii: "/") || $0 == UInt8(ascii: "\\") }
     let name = String(decoding: word[(start.map { $0 + 1 } ?? word.startIndex)...], as: UTF8.self)
@@ -30,9 +30,10 @@ enum ToolLine {
     return name
   }
 
-  /// Whether a command that begins here goes on as a line of a shell does.
+  /// Whether the command at `start` is a tool invocation, which follows shell line continuation
+  /// rules.
   static func isOne(_ text: UnsafeBufferPointer<UInt8>, at start: Int) -> Bool {
-    // Most commands are none, and have another first letter.
+    // Fast path: most commands are ruled out by their first letter.
     guard start < text.count, "rsdpk./".utf8.contains(text[start]) else { return false }
     var end = start
     while end < text.count, !ASCII.isSpace(text[end]) { end += 1 }
@@ -41,7 +42,7 @@ enum ToolLine {
     return tools.contains(name) || wrappers.contains(name)
   }
 
-  /// Where the line feed stands that ends it; nil if it goes on behind the text.
+  /// The offset of the newline that ends the command, or nil if it continues past the text.
   static func end(of text: UnsafeBufferPointer<UInt8>, from start: Int) -> Int? {
     var quote: UInt8?
     var index = start
@@ -61,7 +62,7 @@ enum ToolLine {
     return nil
   }
 
-  /// The line with blanks in place of each `\` at an end.
+  /// Replaces each backslash-newline continuation with spaces.
   static func joined(_ line: [UInt8]) -> [UInt8] {
     var line = line
     for index in line.indices where line[index] == UInt8(ascii: "\\") {

@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// An option of `rabbitmqctl` or `rabbitmqadmin` that is honored. Every other option is refused.
+/// A supported option of `rabbitmqctl` or `rabbitmqadmin`. All other options are rejected.
 struct ToolOption: Sendable {
-  /// What follows the option.
+  /// The kind of value that the option takes.
   enum Kind: Sendable {
     case flag, text, seconds
-    /// The tool has more values, but only these are true of this broker.
+    /// One of the listed values. The real tool accepts more, but only these apply to this broker.
     case oneOf([String], hint: String)
   }
 

@@ -1,7 +1,7 @@
 import EngineAPI
 import UnicodeText
 
-/// Where an exchange passes messages on to.
+/// The target of a binding: a queue or another exchange.
 enum Destination {
   case queue(Queue)
   case exchange(Exchange)
@@ -13,7 +13,7 @@ enum Destination {
     }
   }
 
-  /// As in RabbitMQ's messages and definitions.
+  /// The destination type, as named in RabbitMQ's errors and definitions.
   var kind: String { if case .queue = self { "queue" } else { "exchange" } }
 
   var isDurable: Bool {
@@ -26,9 +26,9 @@ enum Destination {
   var description: String { "\(kind) '\(name)'" }
 }
 
-/// A rule of an exchange: messages that match go to a queue, or to another exchange.
+/// A routing rule of an exchange: matching messages go to a queue or to another exchange.
 final class Binding {
-  /// What tells the bindings of an exchange apart.
+  /// Uniquely identifies a binding within its exchange.
   struct ID: Hashable, Comparable {
     var kind: String
     var destination: ExactText
@@ -46,9 +46,9 @@ final class Binding {
   let destination: Destination
   let routingKey: String
   let arguments: FieldTable
-  /// What a headers exchange compares.
+  /// The match rule used by a headers exchange.
   let headers: HeaderMatch
-  /// Its place in the list that holds it.
+  /// The binding's index in its ``BindingList``.
   fileprivate(set) var slot = 0
 
   init(
@@ -75,7 +75,7 @@ final class Binding {
   var isDurable: Bool { source.isDurable && destination.isDurable }
 }
 
-/// Bindings in no order, so that one of many is removed as quickly as one of few.
+/// An unordered list of bindings with O(1) removal.
 struct BindingList {
   private(set) var bindings: [Binding] = []
 

@@ -3,8 +3,9 @@ import EngineAPI
 /// At the prompt, connections and channels open when they are first used, and again after they were
 /// closed. An AMQP client has only the connection that it logged in to.
 extension Broker {
-  /// The channel of a session.
-  /// - Parameter isLoggingIn: the session is about to say whose it is; until then it is nobody's.
+  /// Returns a session's channel, opening it if necessary.
+  /// - Parameter isLoggingIn: whether the session is about to authenticate. Until then it has no
+  ///   user.
   func channel(of session: String, isLoggingIn: Bool = false) throws(EngineError) -> Channel {
     if let lastChannel, lastChannel.isOpen, lastChannel.session == session { return lastChannel }
     let place = Connection.place(ofSession: session)
@@ -30,8 +31,8 @@ extension Broker {
     return channel
   }
 
-  /// Opens a connection, in the place of one of the same name.
-  /// - Throws: 403 for an unknown user, 530 for a host that does not let it in.
+  /// Opens a connection, replacing any existing one with the same name.
+  /// - Throws: 403 for an unknown user, or 530 if the user has no access to the virtual host.
   @discardableResult
   func connect(_ name: String, user userName: String, host hostName: String) throws(EngineError)
     -> Connection
@@ -50,7 +51,7 @@ extension Broker {
   }
 
   static var connectionLost: EngineError {
-    // Not of the category `device`, which would restart the broker.
+    // Avoid the category `device`, which would restart the broker.
     var error = EngineError(
       String(ReplyCode.connectionForced.rawValue), .reference,
       "CONNECTION_FORCED - the broker no longer has this connection")
@@ -64,14 +65,14 @@ extension Broker {
     users[user].map { Password.isRight(password, for: $0.passwordHash) } ?? false
   }
 
-  /// Closes a channel: its messages go back, its consumers are gone.
+  /// Closes a channel, requeuing its unacknowledged messages and canceling its consumers.
   func close(_ channel: Channel) throws(EngineError) {
     guard channel.isOpen else { return }
     channel.connection.channels[channel.session] = nil
     try release(channel)
   }
 
-  /// Closes a connection with all its channels. Queues of its own go.
+  /// Closes a connection and all its channels, and deletes its exclusive queues.
   func close(_ connection: Connection) throws(EngineError) {
     guard connection.isOpen else { return }
     connection.isOpen = false
@@ -83,7 +84,7 @@ extension Broker {
     for channel in connection.sortedChannels { try close(channel) }
   }
 
-  /// Closes a connection that did not ask for it, and notifies its AMQP client if it has one.
+  /// Closes a connection from the broker's side, and notifies its AMQP client if it has one.
   func forceClose(_ connection: Connection, reason: String) throws(EngineError) {
     if sessions.isRemote(connection.name) {
       push(Self.forcedClosure(reason), to: connection.name)
@@ -110,9 +111,9 @@ extension Broker {
   }
 }
 
-/// Who may do what.
+/// Access control.
 extension Broker {
-  /// - Throws: 403.
+  /// Checks the user's permission for a resource. Throws 403 (ACCESS_REFUSED) if it is missing.
   func check(
     _ connection: Connection, _ action: Permissions.Action, _ kind: String, _ name: String
   ) throws(EngineError) {

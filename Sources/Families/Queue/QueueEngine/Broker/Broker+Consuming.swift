@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// Consumers come and go; single messages are fetched.
+/// Consumer registration and cancellation, and `basic.get`.
 extension Broker {
   /// - Returns: the consumer's tag.
   func subscribe(_ request: QueueRequest, isBrief: Bool, on channel: Channel) throws(EngineError)
@@ -75,7 +75,7 @@ extension Broker {
       return
     }
     if let cluster, let queue = channel.consumers[tag]?.queue, queue.remote != nil {
-      // Deliveries that are on their way must reach the client before the response.
+      // In-flight deliveries must reach the client before the response.
       _ = try cluster.result(of: .cancel(tag: tag), at: queue, on: channel, fallback: QueueResult())
     }
     guard let consumer = channel.consumers.removeValue(forKey: tag) else { return }
@@ -88,7 +88,7 @@ extension Broker {
     try dispatch(queue)
   }
 
-  /// A queue forgets a consumer. What that holds stays with its channel.
+  /// Removes a consumer from its queue. Its unacknowledged messages stay with its channel.
   func detach(_ consumer: Consumer) {
     let queue = consumer.queue
     queue.consumers.remove(consumer)
@@ -98,12 +98,12 @@ extension Broker {
       // A quorum queue ignores consumer priorities here.
       queue.activeConsumer = usesFifoRules(queue) ? queue.subscribers.first : queue.consumers.first
     }
-    // Settling what it held gives it no turn any more.
+    // Prevent later acknowledgments from unblocking the removed consumer.
     consumer.credit = 0
     consumer.blockNumber = 0
   }
 
-  /// The first message of a queue, fetched by hand.
+  /// Fetches the first message of a queue, as `basic.get` does.
   /// - Returns: nil if none is ready.
   func fetch(_ name: String, isAutomatic: Bool, on channel: Channel) throws(EngineError)
     -> [Value.Field]?
@@ -164,7 +164,7 @@ extension Broker {
       deliveryCount: entry.deliveryCount)
   }
 
-  /// The first messages that are ready, which stay where they are.
+  /// The first ready messages of a queue, without removing them.
   func ready(in queue: Queue, _ countMax: Int) throws(EngineError) -> [QueuedMessage] {
     if let log = queue.stream {
       return try onDisk { () throws(StorageError) in try log.prefix(countMax, wal.pages) }

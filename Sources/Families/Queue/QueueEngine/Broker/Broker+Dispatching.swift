@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Messages to consumers: whose turn it is, and whether it may be given more.
+/// Delivery to consumers: round-robin selection and prefetch limits.
 extension Broker {
-  /// Hands out messages as long as there is one that is ready and a consumer that may have it.
+  /// Delivers messages while there is a ready message and a consumer with capacity.
   func dispatch(_ queue: Queue) throws(EngineError) {
     if let log = queue.stream { return try dispatch(log, of: queue) }
     while try dispatchRound(queue) {}
@@ -42,8 +42,8 @@ extension Broker {
     return !paused.isEmpty
   }
 
-  /// The consumer whose turn it is; nil if all have as much as they may. Whoever has steps aside
-  /// until something is settled.
+  /// The next consumer in round-robin order, or nil if all are at their prefetch limit. A consumer
+  /// at its limit is blocked until a delivery is settled.
   func nextConsumer(of queue: Queue) -> Consumer? {
     if queue.hasSingleActiveConsumer {
       guard let consumer = queue.activeConsumer, consumer.blockNumber == 0 else { return nil }
@@ -58,7 +58,8 @@ extension Broker {
     while let consumer = queue.consumers.popFirst() {
       if canTake(consumer) {
         consumer.takeCredit()
-        // In a classic queue, a full consumer keeps its turn until that comes.
+        // A quorum queue blocks a consumer as soon as its credit is used up; a classic queue waits
+        // for its next turn.
         if usesFifoRules(queue), !consumer.hasCredit {
           block(consumer)
         } else {
@@ -83,8 +84,8 @@ extension Broker {
     consumer.blockNumber = lastBlockNumber
   }
 
-  /// A consumer may be given more.
-  /// - Returns: whether it had stepped aside.
+  /// Returns a blocked consumer to the rotation if it has credit.
+  /// - Returns: whether the consumer was unblocked.
   func unblock(_ consumer: Consumer) -> Bool {
     guard consumer.blockNumber != 0, consumer.hasCredit, !consumer.queue.isGone else {
       return false
@@ -94,7 +95,7 @@ extension Broker {
     return true
   }
 
-  /// A channel may be given more: its queues try again.
+  /// Resumes delivery from a channel's waiting queues once it is below its prefetch limit.
   func resume(_ channel: Channel) throws(EngineError) {
     guard !channel.isFull, !channel.waitingQueues.isEmpty else { return }
     let queues = channel.waitingQueues
@@ -105,7 +106,7 @@ extension Broker {
     for queue in queues { try dispatch(queue) }
   }
 
-  /// A message that no queue had to keep: it came when a consumer was free.
+  /// Delivers a newly published message directly to an idle consumer, without enqueuing it.
   func hand(_ message: Message, from queue: Queue, to consumer: Consumer) {
     let deadline =
       machineVersion == .classicRules ? QueuedMessage.never : expiry(of: message, in: queue)
@@ -161,7 +162,7 @@ extension Broker {
     queue.noteHeld(entry)
   }
 
-  /// Notes that a channel has a message which it must settle.
+  /// Records a delivery as unacknowledged on a channel.
   func hold(
     _ entry: QueuedMessage, of queue: Queue, for channel: Channel, tag: UInt64,
     _ consumer: Consumer?
@@ -175,12 +176,12 @@ extension Broker {
       .acknowledgement(session: channel.session), due: now + Self.acknowledgementMilliseconds)
   }
 
-  /// How long a message may be held; RabbitMQ's `consumer_timeout`.
+  /// The acknowledgment timeout: RabbitMQ's `consumer_timeout`.
   static let acknowledgementMilliseconds: Int64 = 1_800_000
 
   /// A message as a consumer receives it. A stream adds its offset as a header, and a quorum queue
   /// the number of earlier deliveries.
-  /// - Parameter isFetched: by `basic.get`, which also gets a count of 0.
+  /// - Parameter isFetched: true for `basic.get`, which includes the count even if it is 0.
   static func shown(_ entry: QueuedMessage, of queue: Queue, isFetched: Bool = false) -> Message {
     let header: (name: String, value: Int64)
     switch queue.kind {
@@ -197,7 +198,7 @@ extension Broker {
       body: message.body)
   }
 
-  /// Without what says nothing: so a message fits a line of a terminal.
+  /// Omits default-valued fields, so that a message fits on one terminal line.
   static func brief(_ fields: [Value.Field]) -> [Value.Field] {
     var brief: [Value.Field] = []
     for field in fields {
@@ -219,14 +220,14 @@ extension Broker {
     return brief
   }
 
-  /// What a client sees of a message.
+  /// The fields of a delivery as sent to the client.
   /// - Parameter isForWire: the body is passed on as bytes, without checking whether it is text.
   func deliveryFields(
     _ message: Message, tag: UInt64, isRedelivered: Bool, isForWire: Bool = false
   ) -> [Value.Field] {
     let body = isForWire ? .bytes(message.body) : Value(textOrBytes: message.body)
     var fields: [Value.Field] = []
-    // Callers insert one more.
+    // Reserve room for one more field, which callers insert.
     fields.reserveCapacity(7)
     fields.append(Value.Field("delivery_tag", .int64(Int64(tag))))
     fields.append(Value.Field("body", body))

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What is asked for when an exchange is declared.
+/// The parameters of `exchange.declare`.
 struct ExchangePlan {
   var name: String
   var type = "direct"
@@ -12,7 +12,7 @@ struct ExchangePlan {
 
 /// Exchanges and their bindings.
 extension Broker {
-  /// Makes an exchange, or looks whether the one that is there is the same.
+  /// Creates an exchange, or checks that the existing one is equivalent.
   func declare(_ plan: ExchangePlan, by connection: Connection) throws(EngineError) {
     let host = connection.host
     let (kind, isDelayed) = try Self.kind(of: plan)
@@ -115,7 +115,7 @@ extension Broker {
     }
   }
 
-  /// Binds a destination to an exchange. A binding that is there already stays as it is.
+  /// Binds a destination to an exchange. An existing identical binding is left unchanged.
   func bind(_ plan: BindingPlan, by connection: Connection) throws(EngineError) {
     let (source, destination) = try ends(of: plan, by: connection)
     if source.kind == .headers { try HeaderMatch.check(plan.arguments) }
@@ -145,7 +145,7 @@ extension Broker {
 
   func unbind(_ plan: BindingPlan, by connection: Connection) throws(EngineError) {
     let host = connection.host
-    // What is not there is not bound either.
+    // Unbinding a missing exchange or queue is a no-op.
     if host.exchanges[plan.source] == nil, !plan.source.isEmpty { return }
     if plan.isQueue ? host.queues[plan.destination] == nil : host.exchanges[plan.destination] == nil
     {
@@ -161,7 +161,7 @@ extension Broker {
     remove(binding, of: host)
   }
 
-  /// Both ends of a binding, which the user must be allowed to join.
+  /// Resolves a binding's source and destination, and checks the user's permissions on both.
   private func ends(of plan: BindingPlan, by connection: Connection) throws(EngineError)
     -> (Exchange, Destination)
   {
@@ -176,7 +176,8 @@ extension Broker {
     return (source, .queue(try host.queue(plan.destination)))
   }
 
-  /// - Parameter deletesSource: an exchange that deletes itself goes with its last binding.
+  /// - Parameter deletesSource: whether to delete an auto-delete exchange along with its last
+  ///   binding.
   func remove(_ binding: Binding, of host: VirtualHost, deletesSource: Bool = true) {
     let source = binding.source
     source.remove(binding)
@@ -191,7 +192,7 @@ extension Broker {
   }
 }
 
-/// What is to be bound to what.
+/// The parameters of a bind or unbind request.
 struct BindingPlan {
   var source: String
   var destination: String

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// What time and bounds do to queues.
+/// Message TTLs, queue expiry, length limits and consumer timeouts.
 extension Broker {
-  /// Lets time act up to the clock's reading. Each thing happens at its own time, so that what
-  /// follows from it counts from there.
+  /// Fires all timers that are due by `end`. Each fires at its own due time, so that timers it sets
+  /// are relative to that time.
   func advance(to end: Int64) throws(EngineError) {
     while let due = timers.nextDue, due <= end, let (time, duty) = timers.popFirst() {
       now = max(now, time)
@@ -25,8 +25,8 @@ extension Broker {
     now = max(now, end)
   }
 
-  /// Removes messages from the front that are dead, and sets a timer for the next.
-  /// - Parameter isInterruptible: false where the caller is in the middle of moving other messages.
+  /// Removes expired messages from the head of a queue, and sets a timer for the next expiry.
+  /// - Parameter isInterruptible: false if the caller is in the middle of moving other messages.
   func dropExpired(in queue: Queue, isInterruptible: Bool = false) throws(EngineError) {
     while let first = try firstReady(of: queue) {
       if first.expiry > now {
@@ -52,9 +52,9 @@ extension Broker {
     }
   }
 
-  /// Removes messages from the front while there are more than there may be.
-  /// - Parameter isInterruptible: false where the caller is in the middle of moving other messages.
-  /// - Returns: whether there were.
+  /// Drops messages from the head while the queue exceeds its length limit.
+  /// - Parameter isInterruptible: false if the caller is in the middle of moving other messages.
+  /// - Returns: whether any message was dropped.
   func dropExcess(of queue: Queue, isInterruptible: Bool = false) throws(EngineError) -> Bool {
     guard queue.settings.hasBound, queue.settings.overflow == .dropHead, queue.kind != .stream
     else { return false }
@@ -74,7 +74,7 @@ extension Broker {
     return hasDropped
   }
 
-  /// A queue was used: with `x-expires` its time begins anew.
+  /// Marks a queue as used, which restarts its `x-expires` timer.
   func touch(_ queue: Queue) {
     queue.lastUse = now
     guard let lifetime = queue.settings.idleLifetime, !queue.hasIdleTimer else { return }
@@ -91,7 +91,7 @@ extension Broker {
     timers.add(.idleness(queue: queue.number), due: due)
   }
 
-  /// Closes a channel that has held a message for too long.
+  /// Closes a channel whose oldest unacknowledged delivery has exceeded the consumer timeout.
   private func endIfLate(_ session: String) throws(EngineError) {
     let place = Connection.place(ofSession: session)
     guard let channel = connections[place.connection]?.channels[session] else { return }

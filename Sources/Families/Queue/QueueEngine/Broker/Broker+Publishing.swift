@@ -1,10 +1,10 @@
 import EngineAPI
 import Storage
 
-/// From an exchange's route into queues.
+/// Enqueuing of routed messages.
 extension Broker {
-  /// Gives a message to all queues of its route.
-  /// - Returns: false if one of them refused it.
+  /// Enqueues a message in every queue of its route.
+  /// - Returns: false if any queue rejected it.
   func deliver(
     _ message: Message, by route: Route, in host: VirtualHost, from publisher: Channel? = nil
   ) throws(EngineError) -> Bool {
@@ -43,8 +43,8 @@ extension Broker {
     return Set(unregistered.map(\.number))
   }
 
-  /// A queue takes a message: straight to a consumer if one is free and nothing else waits.
-  /// - Returns: false if the queue is full and says so.
+  /// Enqueues a message, or delivers it directly if the queue is empty and a consumer has capacity.
+  /// - Returns: false if the queue is full and rejects the publish.
   private func accept(_ message: Message, in queue: Queue, from publisher: Channel?)
     throws(EngineError) -> Bool
   {
@@ -89,9 +89,10 @@ extension Broker {
     return true
   }
 
-  /// Whether one message more is too much.
+  /// Whether the queue's length limit rejects this message.
   private func isFull(_ queue: Queue, for message: Message, from publisher: Channel?) -> Bool {
-    // A quorum queue blocks channels, and a dead letter does not come through one.
+    // A quorum queue rejects publishes per channel, so dead letters, which have no channel, are
+    // accepted.
     if usesFifoRules(queue) { return queue.blocks(publisher) && !isRunningErrands }
     if queue.kind == .quorum { return queue.isOverBound }
     if let countMax = queue.settings.countMax, queue.readyCount >= countMax { return true }
@@ -99,7 +100,7 @@ extension Broker {
     return queue.readySizeBytes + message.body.count > sizeMax
   }
 
-  /// Puts a new message behind the others, and into the journal if it is to be kept.
+  /// Appends a new message to a queue, and journals it if the queue persists it.
   func add(_ entry: QueuedMessage, to queue: Queue) {
     let level = queue.level(of: entry.message)
     if queue.kind == .quorum { needsMajority = true }
@@ -110,22 +111,22 @@ extension Broker {
     }
     queue.levels[level].append(entry)
     if queue.levels[level].isLong(queue.limits), deadLetters == nil {
-      // A disk that refuses leaves the messages in memory.
+      // If the page write fails, the messages stay in memory.
       try? queue.levels[level].writePages(queue.limits, to: wal.pages)
     }
   }
 
-  /// What a message takes besides its body, about.
+  /// The approximate per-message overhead in bytes.
   private static let entrySizeBytes = 128
 
-  /// A message that only memory holds was added, or removed.
+  /// Updates the transient byte counts after an in-memory-only message is added or removed.
   func noteTransient(_ entry: QueuedMessage, in queue: Queue, isRemoved: Bool = false) {
     let size = (entry.sizeBytes + Self.entrySizeBytes) * (isRemoved ? -1 : 1)
     queue.transientSizeBytes += size
     transientSizeBytes += size
   }
 
-  /// When a message is dead: the shorter of its own time and the queue's counts.
+  /// A message's expiration time, from the smaller of its own TTL and the queue's.
   func expiry(of message: Message, in queue: Queue) -> Int64 {
     let own = message.properties.fields.isEmpty ? nil : message.properties.expiration
     guard let lifetime = queue.settings.messageLifetime else {
@@ -134,7 +135,7 @@ extension Broker {
     return now.later(by: min(lifetime, own.flatMap { Int64($0) } ?? lifetime))
   }
 
-  /// The first message that is ready.
+  /// The first ready message, without removing it.
   func firstReady(of queue: Queue) throws(EngineError) -> QueuedMessage? {
     if let entry = queue.returned.first { return entry }
     for level in queue.levels.indices.reversed() where !queue.levels[level].isEmpty {
@@ -143,7 +144,8 @@ extension Broker {
     return nil
   }
 
-  /// Takes the first message that is ready. It still counts as kept.
+  /// Dequeues the first ready message. It stays in the journal and the size accounting until it is
+  /// discarded.
   func takeFirst(of queue: Queue) throws(EngineError) -> QueuedMessage? {
     if let entry = queue.returned.popFirst() { return entry }
     for level in queue.levels.indices.reversed() where !queue.levels[level].isEmpty {
@@ -154,7 +156,7 @@ extension Broker {
     return nil
   }
 
-  /// A message leaves a queue for good.
+  /// Permanently removes a message from a queue's journal and accounting.
   func forget(_ entry: QueuedMessage, of queue: Queue) {
     if queue.isGone || queue.kind == .stream { return }
     if queue.kind == .quorum { needsMajority = true }

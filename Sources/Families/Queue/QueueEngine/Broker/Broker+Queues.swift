@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Queues are declared, emptied and deleted.
+/// Queue declaration, purging and deletion.
 extension Broker {
-  /// Makes a queue, or looks whether the one that is there is the same.
+  /// Creates a queue, or checks that the existing one is equivalent.
   func declare(_ plan: QueuePlan, by connection: Connection) throws(EngineError) -> Queue {
     let host = connection.host
     var plan = plan
@@ -37,7 +37,7 @@ extension Broker {
     try QueueArguments.check(plan.arguments, plan.kind, resource)
     if plan.kind != .classic { try QueueArguments.checkReplicated(plan, resource) }
     try cluster?.check(plan, resource)
-    // A queue of one connection can't outlive the broker.
+    // An exclusive queue is never durable, because its connection cannot survive a restart.
     plan.isDurable = plan.isDurable && !plan.isExclusive
     let queue = makeQueue(plan, in: host)
     lastUsedQueueNumber = queue.number
@@ -75,7 +75,7 @@ extension Broker {
     if queue.isExclusive, queue.owner !== connection { throw Self.locked(queue) }
   }
 
-  /// - Parameter number: that of the journal; nil for a new queue.
+  /// - Parameter number: the queue's number from the journal, or nil for a new queue.
   func makeQueue(_ plan: QueuePlan, number: UInt64? = nil, in host: VirtualHost) -> Queue {
     lastQueueNumber = max(lastQueueNumber + (number == nil ? 1 : 0), number ?? 0)
     let settings = QueueSettings(
@@ -91,7 +91,8 @@ extension Broker {
     return queue
   }
 
-  /// A queue that a connection may use, by its name; an empty name means the one declared last.
+  /// Looks up a queue and checks exclusive ownership. An empty name means the channel's last
+  /// declared queue.
   func queue(_ name: String, for channel: Channel) throws(EngineError) -> Queue {
     let queue = try channel.connection.host.queue(try expanded(name, channel))
     try checkOwner(of: queue, channel.connection)
@@ -107,8 +108,8 @@ extension Broker {
     return channel.lastQueue
   }
 
-  /// Removes the messages that are ready.
-  /// - Returns: how many there were.
+  /// Removes all ready messages.
+  /// - Returns: the number of messages removed.
   func purge(_ queue: Queue) throws(EngineError) -> Int {
     if queue.kind == .stream { throw .unsupportedByStream("queue.purge", queue) }
     if let cluster, queue.remote != nil {
@@ -129,21 +130,22 @@ extension Broker {
     return count
   }
 
-  /// What is left of a queue in memory is what channels hold.
+  /// Resets a queue's transient byte count to that of `entries`, its remaining unacknowledged
+  /// messages.
   private func noteTransientOnly(_ entries: [QueuedMessage], in queue: Queue) {
     transientSizeBytes -= queue.transientSizeBytes
     queue.transientSizeBytes = 0
     for entry in entries where !queue.stores(entry.message) { noteTransient(entry, in: queue) }
   }
 
-  /// What channels hold of a queue, by sequence.
+  /// A queue's unacknowledged deliveries on all channels, sorted by sequence number.
   func deliveries(of queue: Queue) -> [Delivery] {
     guard queue.unackedCount > 0 else { return [] }
     return allDeliveries.filter { $0.queue === queue }
       .sorted { $0.entry.sequence < $1.entry.sequence }
   }
 
-  /// The unacknowledged deliveries of all channels, in no order.
+  /// The unacknowledged deliveries of all channels, unordered.
   var allDeliveries: [Delivery] {
     connections.values.flatMap(\.channels.values).flatMap { channel in
       channel.unacked.all + (channel.transaction?.verdicts ?? []).flatMap(\.deliveries)
@@ -166,7 +168,7 @@ extension Broker {
     return activeCount + held.count { $0.consumer == nil } + cancelled.count
   }
 
-  /// - Returns: how many messages were ready.
+  /// - Returns: the number of ready messages that were deleted.
   func deleteQueue(_ name: String, ifUnused: Bool, ifEmpty: Bool, on channel: Channel)
     throws(EngineError) -> Int
   {
@@ -192,7 +194,7 @@ extension Broker {
     return count
   }
 
-  /// A queue goes, with its messages and bindings. Its consumers are told.
+  /// Deletes a queue with its messages and bindings, and notifies its consumers.
   func delete(_ queue: Queue) {
     guard !queue.isGone else { return }
     queue.isGone = true
@@ -207,7 +209,7 @@ extension Broker {
     noteTransientOnly([], in: queue)
     for consumer in queue.subscribers {
       consumer.channel.consumers[consumer.tag] = nil
-      // A consumer on another node is told by that node.
+      // A consumer on another node is notified by that node.
       guard consumer.channel.connection.origin == nil else { continue }
       push([Value.Field("cancel", .text(consumer.tag))], to: consumer.channel.session)
     }

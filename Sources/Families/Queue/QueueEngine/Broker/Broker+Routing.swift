@@ -1,18 +1,18 @@
 import EngineAPI
 
-/// Where a message goes: queues, exchanges that hold it back, a channel that awaits an answer.
+/// The destinations of a message: queues, delayed exchanges and direct reply-to channels.
 struct Route {
   var queues: [Queue] = []
   var delays: [Exchange] = []
   /// Direct reply-to addresses whose requesters are connected, on this node or on another.
   var replies: [String] = []
 
-  /// AMQP counts queues alone: to it, an answer without a queue has no route.
+  /// Whether the message is unroutable. In AMQP, a direct reply does not count as a route.
   var isEmpty: Bool { queues.isEmpty && delays.isEmpty }
 }
 
 extension Broker {
-  /// The way of a message from an exchange. Each queue is there once, in the order of names.
+  /// Routes a message from an exchange. The resulting queues are distinct and sorted by name.
   func route(_ message: Message, from exchange: Exchange, in host: VirtualHost) -> Route {
     exchange.publishedCount += 1
     var route = Route()
@@ -30,7 +30,7 @@ extension Broker {
     return route
   }
 
-  /// The default exchange: a routing key is the name of a queue.
+  /// Routes through the default exchange, where the routing key is a queue name.
   private func routeByName(_ message: Message, in host: VirtualHost) -> Route {
     var route = Route()
     if let queue = host.queues[message.routingKey] { route.queues = [queue] }
@@ -48,8 +48,8 @@ extension Broker {
     return route
   }
 
-  /// Follows bindings from exchange to exchange; one that matches nothing passes on to its
-  /// alternate.
+  /// Follows exchange-to-exchange bindings. An exchange with no matching binding forwards to its
+  /// alternate exchange.
   private func follow(
     _ message: Message, from first: Exchange, in host: VirtualHost, _ route: inout Route
   ) {
@@ -89,19 +89,19 @@ extension Broker {
   }
 }
 
-/// A message that waits in an exchange of the type `x-delayed-message`.
+/// A message held by an `x-delayed-message` exchange.
 struct DelayedMessage {
   var message: Message
   var exchange: String
   var host: String
-  /// In milliseconds since 1970.
+  /// The release time, in milliseconds since the Unix epoch.
   var due: Int64
 }
 
 extension Broker {
   static let delayHeader = "x-delay"
 
-  /// For how many milliseconds a message is to be held back; nil for not at all.
+  /// A message's `x-delay` in milliseconds, or nil if it is not delayed.
   static func delay(of message: Message) -> Int64? {
     guard let delay = message.properties.headers[field: delayHeader]?.integer, delay > 0 else {
       return nil
@@ -109,7 +109,7 @@ extension Broker {
     return min(delay, Int64(UInt32.max))
   }
 
-  /// Keeps a message in its exchange until its time has come.
+  /// Holds a message in its exchange until the delay has elapsed.
   func hold(_ message: Message, in exchange: Exchange, of host: VirtualHost) {
     guard let delay = Self.delay(of: message) else { return }
     lastDelayNumber += 1
@@ -126,8 +126,8 @@ extension Broker {
     changeCount += 1
   }
 
-  /// The time has come: the message goes on as if it had been published now. Its header says how
-  /// long it has waited, as a negative number.
+  /// Routes a delayed message as if it were published now. Its `x-delay` header is negated to show
+  /// that it has waited.
   func release(delayed number: UInt64) throws(EngineError) {
     guard let waiting = delayed.removeValue(forKey: number) else { return }
     changeCount += 1

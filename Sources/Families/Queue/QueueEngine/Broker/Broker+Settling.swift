@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// What becomes of messages that were handed out.
+/// Acknowledgment, rejection and requeuing of deliveries.
 extension Broker {
-  /// Settles deliveries of a channel that it no longer holds.
+  /// Settles deliveries that were already removed from the channel's unacknowledged list.
   func settle(_ deliveries: [Delivery], as verdict: Transaction.Verdict, on channel: Channel)
     throws(EngineError)
   {
@@ -38,7 +38,7 @@ extension Broker {
     queue.noteReleased(deliveries)
   }
 
-  /// Settles deliveries of one local queue, which then delivers what it can.
+  /// Settles deliveries of one local queue, and then dispatches more messages from it.
   private func settle(batch: [Delivery], as verdict: Transaction.Verdict, on channel: Channel)
     throws(EngineError)
   {
@@ -73,12 +73,12 @@ extension Broker {
       deliveries.filter { $0.consumer == nil }.map { [$0] }
       + byConsumer.sorted { $0.key < $1.key }.map(\.value)
     let queue = deliveries[0].queue
-    // Without a delivery limit, a quorum queue enqueues each message again by itself.
+    // Without a delivery limit, a quorum queue re-enqueues each message individually.
     guard queue.kind == .quorum, queue.settings.deliveryLimit == nil else { return batches }
     return batches.joined().map { [$0] }
   }
 
-  /// Deliveries of one queue each, in the order in which queues come up.
+  /// Groups deliveries by queue, in order of first appearance.
   private static func byQueue(_ deliveries: [Delivery]) -> [[Delivery]] {
     guard let first = deliveries.first else { return [] }
     if deliveries.allSatisfy({ $0.queue === first.queue }) { return [deliveries] }
@@ -95,8 +95,8 @@ extension Broker {
     return groups
   }
 
-  /// What a closed channel held, in the order in which it comes back: a quorum queue takes it
-  /// consumer by consumer.
+  /// Sorts a closed channel's deliveries into requeue order. A quorum queue requeues them consumer
+  /// by consumer.
   private static func returning(_ deliveries: [Delivery], to queue: Queue) -> [Delivery] {
     guard queue.kind == .quorum else { return deliveries }
     return deliveries.sorted {
@@ -104,8 +104,8 @@ extension Broker {
     }
   }
 
-  /// Messages come back to their queue.
-  /// - Parameter isClosing: their channel is gone; else a client gave them back.
+  /// Returns delivered messages to their queue.
+  /// - Parameter isClosing: true if their channel closed, false if the client requeued them.
   private func takeBack(_ deliveries: [Delivery], to queue: Queue, isClosing: Bool)
     throws(EngineError)
   {
@@ -114,7 +114,7 @@ extension Broker {
     if isClosing { trace.note(queue, .back(count: deliveries.count)) }
     queue.updateOverflow()
     if queue.kind == .classic {
-      // In descending order, each message goes to the very front, and no other one has to move.
+      // In descending order, each message is inserted at the head, so no other message has to move.
       for var entry in deliveries.map(\.entry).sorted(by: { $0.sequence > $1.sequence }) {
         entry.deliveryCount += 1
         queue.levels[queue.level(of: entry.message)].putBack(entry)
@@ -126,8 +126,9 @@ extension Broker {
     try dropExpired(in: queue)
   }
 
-  /// A quorum queue counts. With a limit, what came too often is dead, and the rest goes before all
-  /// others; without one, what a client gives back goes behind all others.
+  /// Requeues a delivery in a quorum queue and increments its delivery count. With a delivery
+  /// limit, a message over the limit is dead-lettered and others are requeued ahead of ready
+  /// messages. Without one, a message requeued by the client goes to the tail.
   ///
   /// **Source:** RabbitMQ 3.10, rabbit_fifo, return_one and requeue.
   private func takeBack(_ delivery: Delivery, toQuorum queue: Queue, isClosing: Bool) {
@@ -148,7 +149,7 @@ extension Broker {
     }
   }
 
-  /// Requeues the messages of a channel whose consumers stay subscribed.
+  /// Requeues a channel's messages without canceling its consumers.
   func requeueAll(of channel: Channel, to queue: Queue) throws(EngineError) {
     let held = channel.unacked.takeAll()
     noteReleased(held, of: queue)
@@ -161,7 +162,7 @@ extension Broker {
     }
   }
 
-  /// A channel ends: what it holds goes back, its consumers go.
+  /// Tears down a channel: requeues its unacknowledged messages and removes its consumers.
   func release(_ channel: Channel) throws(EngineError) {
     channel.isOpen = false
     release(remote: channel)

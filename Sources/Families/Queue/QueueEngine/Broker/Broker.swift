@@ -1,18 +1,19 @@
 import EngineAPI
 import Storage
 
-/// All that a running broker holds: virtual hosts with exchanges and queues, users, connections.
+/// The state of a running broker: virtual hosts with their exchanges and queues, users, and
+/// connections.
 ///
-///     command ─► Broker ─► Exchange ─► Queue ─► Consumer ─► events, taken by the host
+///     command ─► Broker ─► Exchange ─► Queue ─► Consumer ─► events, collected by the host
 ///                   │                    │
-///                   └─── BrokerWAL ◄─────┘  what is durable, in the order in which it happened
+///                   └─── BrokerWAL ◄─────┘  durable changes, in order
 ///
-/// What follows from a change but belongs elsewhere (a dead letter to be published) becomes an
-/// errand, done when the change is complete: so no chain of queues goes deeper into the stack.
+/// Dead letters are queued and published after the change that caused them is complete, so a chain
+/// of dead-letter queues does not recurse.
 ///
 /// **Source:** RabbitMQ 3.10: rabbit_channel, rabbit_amqqueue_process, rabbit_queue_consumers.
-/// **Differs:** a step is written to the journal as a whole, so a dead letter is never in both
-/// queues, nor in none.
+/// **Differs:** each step is journaled atomically, so a dead letter is never in both queues or in
+/// neither.
 final class Broker {
   let environment: Environment
   let wal: BrokerWAL
@@ -24,37 +25,39 @@ final class Broker {
   /// The channel that ran the last command, which is likely to run the next one too.
   var lastChannel: Channel?
   var sessions = SessionDirectory()
-  /// By direct reply-to address.
+  /// The channel of each direct reply-to address.
   var replyChannels: [String: Channel] = [:]
   var queuesByNumber: [UInt64: Queue] = [:]
   var lastQueueNumber: UInt64 = 0
   /// The queue that views show when they are given no argument.
   var lastUsedQueueNumber: UInt64 = 0
-  /// Messages that wait in exchanges, by number.
+  /// Messages held by delayed exchanges, keyed by number.
   var delayed: [UInt64: DelayedMessage] = [:]
   var lastDelayNumber: UInt64 = 0
-  /// The time at which things happen: that of a timer while it goes off.
+  /// The broker's current time. While a timer fires, it is the timer's due time.
   var now: Int64
   var timers = TimerQueue()
   var events = EventQueue()
-  /// Draws names.
+  /// The random source for generated names.
   var random: SeededRandom
   var errands = Deque<DeadLetter>()
-  /// A dead letter is being published, so any further one is ``DeadLetter/isChained``.
+  /// Whether a dead letter is being published, in which case any further one is
+  /// ``DeadLetter/isChained``.
   var isRunningErrands = false
   var routingMark = 0
   var lastBlockNumber: UInt64 = 0
-  /// Changes of anything that a later command may notice.
+  /// Counts every change that a later command could observe.
   var changeCount = 0
-  /// What the running statement did, for `\why`.
+  /// The trace of the running statement, for `\why`.
   var trace = Trace()
-  /// The running statement has changed a quorum queue, which a majority of nodes keeps.
+  /// Whether the running statement has changed a quorum queue, which is replicated to a majority of
+  /// nodes.
   var needsMajority = false
-  /// Transient messages in queues, in bytes: what an image of the disk does not hold.
+  /// The total size of queued transient messages, which a disk image does not include.
   var transientSizeBytes = 0
-  /// The unacknowledged messages of all queues, other than streams.
+  /// The number of unacknowledged messages in all queues except streams.
   var unackedCount = 0
-  /// The queue whose pages last prevented a ``TransientState``.
+  /// The queue whose paged-out messages last prevented capturing a ``TransientState``.
   var pagedQueueNumber: UInt64 = 0
 
   /// Nil unless the broker is a node of a cluster.
@@ -73,18 +76,18 @@ final class Broker {
     random = environment.random(for: "queue.names")
   }
 
-  /// Where queues belong that are gone, in a copy.
+  /// A placeholder virtual host for deleted queues in a copied broker.
   let nowhere = VirtualHost(name: "")
 
   deinit {
-    // Bindings and what they join hold each other.
+    // Break the reference cycles between bindings and their endpoints.
     for queue in queuesByNumber.values { queue.sources.removeAll() }
     for host in hosts.values {
       for exchange in host.exchanges.values { exchange.sources.removeAll() }
     }
   }
 
-  /// What a broker that was never used holds.
+  /// Creates the default virtual host and the `guest` user of a new broker.
   func addDefaults() throws(EngineError) {
     hosts[VirtualHost.defaultName] = VirtualHost(
       name: VirtualHost.defaultName, description: "Default virtual host")
@@ -96,7 +99,7 @@ final class Broker {
     users[guest.name] = guest
   }
 
-  /// - Throws: 530, as for a connection to a host that is not there.
+  /// - Throws: 530 (NOT_ALLOWED) if the virtual host does not exist.
   func host(_ name: String) throws(EngineError) -> VirtualHost {
     if let host = hosts[name] { return host }
     throw .amqp(
@@ -110,27 +113,28 @@ final class Broker {
 
   var sortedConnections: [Connection] { connections.values.sorted { $0.name < $1.name } }
 
-  /// Without the proxies of channels on other nodes.
+  /// The client connections, excluding proxies for channels on other nodes.
   var clientConnections: [Connection] { sortedConnections.filter { $0.origin == nil } }
 
   func push(_ fields: [Value.Field], to session: String) {
     events.append(.record(Record(fields)), to: session)
   }
 
-  /// A name as servers make them.
+  /// Generates a random name in RabbitMQ's format: the prefix, a hyphen and 22 characters.
   func makeName(_ prefix: String) -> String {
     let letters = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
     let drawn = (0..<22).map { _ in letters[random.below(letters.count)] }
     return prefix + "-" + String(decoding: drawn, as: UTF8.self)
   }
 
-  /// Runs something that reads or writes pages.
+  /// Runs page I/O, converting a storage error to an engine error.
   func onDisk<Result>(_ work: () throws(StorageError) -> Result) throws(EngineError) -> Result {
     do throws(StorageError) { return try work() } catch { throw error.engineError }
   }
 
-  /// Call this only where no message is in transit, other than in ``errands``.
-  /// - Throws: `interrupted` or `memory` if the statement may not go on.
+  /// Checks the statement budget. Call it only when no message is in transit, except in
+  /// ``pendingDeadLetters``.
+  /// - Throws: `interrupted` or `memory` if the statement must stop.
   func pollBudget() throws(EngineError) {
     switch environment.budget.poll(taking: 4096) {
     case nil: return

@@ -1,8 +1,9 @@
 import EngineAPI
 
-/// A message that has left its queue without being acknowledged.
+/// A message removed from its queue without an acknowledgment, to be published to a dead-letter
+/// exchange.
 struct DeadLetter {
-  /// Why, as the header `x-death` says it.
+  /// The reason, as recorded in the `x-death` header.
   enum Reason: String {
     case rejected, expired
     case maxLength = "maxlen"
@@ -14,13 +15,13 @@ struct DeadLetter {
   var queue: String
   var host: VirtualHost
   var exchange: Exchange
-  /// Takes the place of the message's own.
+  /// The dead-letter routing key, which replaces the message's own if set.
   var routingKey: String?
-  /// It was displaced or refused while another dead letter was being published.
+  /// Whether it was dropped or rejected while another dead letter was being published.
   var isChained = false
 
-  /// The message as it is published anew.
-  /// - Parameter seconds: the time of its death, since 1970.
+  /// The message to republish, with its `x-death` header updated.
+  /// - Parameter seconds: the Unix time at which it was dead-lettered.
   func revived(at seconds: Int64) -> Message {
     var properties = message.properties
     var headers = properties.headers
@@ -45,8 +46,8 @@ struct DeadLetter {
       body: message.body)
   }
 
-  /// Adds a death to the header. One of the same queue for the same reason is counted and moves to
-  /// the front.
+  /// Adds an entry to `x-death`. An existing entry with the same queue and reason has its count
+  /// incremented and moves to the front.
   private static func note(_ death: FieldTable, in headers: inout FieldTable) {
     var deaths: [FieldValue] = []
     if case .array(let earlier)? = headers[field: "x-death"] {
@@ -65,13 +66,13 @@ struct DeadLetter {
       earlier.set("count", .integer(count == .max ? count : count + 1, .int64))
       newest = earlier
     }
-    // RabbitMQ leaves only a message's first death unsorted.
+    // RabbitMQ sorts the fields of every `x-death` entry except the message's first.
     if headers[field: "x-death"] != nil { newest.sortByName() }
     headers.setAndSort("x-death", .array([.table(newest)] + deaths))
   }
 
-  /// Whether a message has been in a queue before and came back to it without anybody's doing: it
-  /// would go round for ever.
+  /// Whether a message is returning to a queue with no rejection in between, which would be an
+  /// endless dead-letter cycle.
   static func isCycle(_ message: Message, to queue: Queue) -> Bool {
     guard case .array(let deaths)? = message.properties.headers[field: "x-death"],
       let last = deaths.firstIndex(where: { $0.table?[field: "queue"] == .text(queue.name) })
@@ -83,8 +84,8 @@ struct DeadLetter {
 }
 
 extension Broker {
-  /// A message is dead. It is published anew once the change that killed it is complete, if its
-  /// queue has an exchange for that.
+  /// Dead-letters a message if its queue has a dead-letter exchange. It is published after the
+  /// current change is complete.
   func bury(_ message: Message, _ reason: DeadLetter.Reason, from queue: Queue) {
     if deadLetters != nil, queue.settings.deadLetterExchange != nil {
       queue.traffic.note(.deadLettered, at: now)
@@ -101,7 +102,7 @@ extension Broker {
         routingKey: queue.settings.deadLetterKey, isChained: isRunningErrands))
   }
 
-  /// Publishes dead letters, and those that follow from them.
+  /// Publishes the pending dead letters, including any that they cause.
   func runErrands() throws(EngineError) {
     while let letter = errands.popFirst() {
       try publish(letter)

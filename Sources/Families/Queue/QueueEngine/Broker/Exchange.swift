@@ -1,39 +1,40 @@
 import UnicodeText
 
-/// Where messages are published to: it keeps none, and passes each on by its bindings.
+/// An exchange. It stores no messages, and routes each one by its bindings.
 final class Exchange {
-  /// How a message's way is found.
+  /// The exchange type, which determines the routing algorithm.
   enum Kind: String, CaseIterable, Sendable {
     case direct, fanout, topic, headers
   }
 
-  /// The type of the plugin that holds messages back: the header `x-delay` says for how long.
+  /// The exchange type of the delayed message plugin. The `x-delay` header sets each message's
+  /// delay.
   static let delayedType = "x-delayed-message"
 
   let name: String
   let kind: Kind
-  /// Messages wait here for as long as they say.
+  /// Whether the exchange holds messages for their `x-delay`.
   let isDelayed: Bool
   let isDurable: Bool
   let isAutoDelete: Bool
-  /// Only other exchanges may publish to it.
+  /// Whether only other exchanges may publish to it.
   let isInternal: Bool
   let arguments: FieldTable
-  /// Gets what no binding matches; from the arguments or a policy.
+  /// The alternate exchange for unroutable messages, from the arguments or a policy.
   var alternate: String?
   var policy: String?
 
   private(set) var bindings: [Binding.ID: Binding] = [:]
-  /// What is bound to this exchange as a destination.
+  /// The bindings whose destination is this exchange.
   var sources = OrderedObjects<Binding>()
   private var byKey: NameTable<BindingList> = [:]
   private var trie = TopicTrie()
   private var all = BindingList()
-  /// The queues of a fanout exchange in order; nil when they must be sorted anew.
+  /// The cached, sorted queues of a fanout exchange; nil when invalidated.
   private var sortedQueues: [Queue]?
-  /// The newest routing that came by.
+  /// The last routing pass that visited this exchange.
   var routingMark = 0
-  /// How many messages came in, for views.
+  /// The number of messages published to this exchange, for views.
   var publishedCount = 0
 
   init(
@@ -49,10 +50,10 @@ final class Exchange {
     self.arguments = arguments
   }
 
-  /// As declared.
+  /// The exchange type as declared.
   var typeName: String { isDelayed ? Self.delayedType : kind.rawValue }
 
-  /// It is there from the start.
+  /// Whether this is the default exchange or a built-in `amq.*` exchange.
   var isPredeclared: Bool { name.isEmpty || name.hasPrefix("amq.") }
 
   func add(_ binding: Binding) {
@@ -77,7 +78,7 @@ final class Exchange {
     }
   }
 
-  /// The bindings that match a message, in no order.
+  /// Calls `visit` for each binding that matches a message, in no particular order.
   func visitMatches(of message: Message, _ visit: (Binding) -> Void) {
     switch kind {
     case .fanout: all.bindings.forEach(visit)
@@ -93,8 +94,8 @@ final class Exchange {
     }
   }
 
-  /// All queues of a fanout exchange, each once and in order; nil if it is something else, or leads
-  /// to other exchanges.
+  /// The distinct, sorted queues of a fanout exchange. Returns nil for other types, or if an
+  /// exchange is bound to it.
   func queuesOfFanout() -> [Queue]? {
     guard kind == .fanout else { return nil }
     if let sortedQueues { return sortedQueues }

@@ -1,10 +1,10 @@
 import EngineAPI
 import UnicodeText
 
-/// What the headers of a message must have to match a binding of a headers exchange.
+/// The match rule of a headers exchange binding.
 ///
-/// **Source:** RabbitMQ 3.10, rabbit_exchange_type_headers: without a value a header must only be
-/// there; `all` holds where nothing is asked for, `any` does not.
+/// **Source:** RabbitMQ 3.10, rabbit_exchange_type_headers. An argument without a value only
+/// requires the header to exist. With no arguments, `all` matches and `any` does not.
 struct HeaderMatch {
   private let wantsAll: Bool
   private let wanted: FieldTable
@@ -37,7 +37,7 @@ struct HeaderMatch {
     }
   }
 
-  /// - Throws: 406 where `x-match` is none of the four words.
+  /// - Throws: 406 if `x-match` is not one of its four valid values.
   static func check(_ arguments: FieldTable) throws(EngineError) {
     guard let value = arguments[field: "x-match"] else { return }
     guard let mode = value.string else {

@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Settings for all queues and exchanges whose names match a pattern.
 struct Policy {
-  /// What a policy is for.
+  /// The kinds of object that a policy applies to (`apply-to`).
   enum Target: String {
     case queues, exchanges, all
   }
@@ -10,11 +10,11 @@ struct Policy {
   var name: String
   var pattern: NamePattern
   var target: Target
-  /// Where several match, the one with the largest holds alone.
+  /// If several policies match, only the one with the highest priority applies.
   var priority: Int
   var definition: FieldTable
 
-  /// Settings of queues that RabbitMQ 3.10 knows.
+  /// The numeric policy keys of RabbitMQ 3.10.
   private static let numbers = [
     "message-ttl", "expires", "max-length", "max-length-bytes", "max-in-memory-length",
     "max-in-memory-bytes", "queue-version", "delivery-limit", "initial-cluster-size",
@@ -28,13 +28,13 @@ struct Policy {
   ]
   static let keys = (numbers + texts + ["ha-params"]).sorted()
 
-  /// What an operator may bound.
+  /// The keys allowed in an operator policy.
   static let operatorKeys = [
     "expires", "message-ttl", "max-length", "max-length-bytes", "max-in-memory-length",
     "max-in-memory-bytes", "delivery-limit",
   ]
 
-  /// - Throws: `usage` with RabbitMQ's words.
+  /// - Throws: `usage` with RabbitMQ's error message.
   static func check(_ definition: FieldTable, isOperators: Bool) throws(EngineError) {
     if definition.isEmpty { throw .usage("Validation failed: no policy provided") }
     for field in definition {
@@ -81,7 +81,7 @@ struct Policy {
     target != (isQueue ? .exchanges : .queues) && (try? pattern.matches(name)) == true
   }
 
-  /// A policy with a setting that a type of queue does not know is none for it.
+  /// Whether the policy can apply to a queue type. A single unsupported key rules it out.
   func suits(_ kind: Queue.Kind) -> Bool {
     let unknown =
       switch kind {
@@ -108,7 +108,8 @@ struct Policy {
   }
 }
 
-/// What the policies that match something say together: an operator's bounds cut the others.
+/// The effective policy settings of an object. Operator policy limits cap the regular policy's
+/// values.
 struct PolicyValues: Equatable {
   private var values: FieldTable = []
 
@@ -131,7 +132,7 @@ struct PolicyValues: Equatable {
 }
 
 extension Broker {
-  /// The policy that holds for a name; nil if none matches.
+  /// The policy with the highest priority, or nil if the list is empty.
   private func best(_ policies: [Policy]) -> Policy? {
     policies.max { ($0.priority, $1.name) < ($1.priority, $0.name) }
   }
@@ -156,7 +157,8 @@ extension Broker {
       kind: queue.kind)
   }
 
-  /// After a policy has come or gone: what is too much or too old goes at once.
+  /// Reapplies policies after one is added or removed. Messages over a new limit or TTL are dropped
+  /// immediately.
   func applyPolicies(in host: VirtualHost) throws(EngineError) {
     changeCount += 1
     for exchange in host.sortedExchanges { applyPolicies(to: exchange, in: host) }
@@ -164,7 +166,7 @@ extension Broker {
     for queue in host.sortedQueues {
       let before = queue.settings
       applyPolicies(to: queue)
-      // What a policy did is in the journal by itself.
+      // Skip enforcement during replay, because the policy's effects were journaled separately.
       guard queue.settings != before, !wal.isReplaying else { continue }
       touch(queue)
       changed.append(queue)

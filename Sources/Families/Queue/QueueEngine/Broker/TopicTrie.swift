@@ -1,20 +1,20 @@
-/// The patterns of a topic exchange, word by word.
+/// A trie of a topic exchange's binding patterns, with one word per edge.
 ///
 ///     a.*, a.#, *.b          root ─ a ─ *          [a.*]
 ///                              │    └─ #          [a.#]
 ///                              └─ * ─ b           [*.b]
 ///
-/// A key is read once, with all nodes at hand that its words so far lead to; `#` stays at hand
-/// while it takes more words. So the cost is the words times the nodes, whatever the patterns.
+/// Matching simulates an NFA: it reads the key once and tracks the set of active nodes. A `#` node
+/// stays active as it consumes more words. The cost is O(words × nodes) for any patterns.
 ///
-/// **Differs** from RabbitMQ's trie, which goes down once for each way to share out the words.
+/// **Differs** from RabbitMQ's trie, which backtracks through every way to assign words to `#`.
 struct TopicTrie {
   private final class Node {
     let word: String
     unowned let parent: Node?
     var children: NameTable<Node> = [:]
     var bindings = BindingList()
-    /// The newest step that reached it, so that no step has it twice.
+    /// The last matching step that activated this node, to avoid duplicates.
     var mark = 0
 
     init(_ word: String, parent: Node?) {
@@ -53,7 +53,7 @@ struct TopicTrie {
     }
   }
 
-  /// Every binding whose pattern matches a key.
+  /// Calls `visit` for each binding whose pattern matches `key`.
   mutating func matches(_ key: String, _ visit: (Binding) -> Void) {
     lastMark += 1
     var nodes: [Node] = []
@@ -72,7 +72,7 @@ struct TopicTrie {
     for node in nodes { node.bindings.bindings.forEach(visit) }
   }
 
-  /// Takes a node, and what follows it without a word.
+  /// Activates a node and the `#` nodes that follow it, since `#` can match zero words.
   private func reach(_ node: Node, _ nodes: inout [Node]) {
     var node = node
     while node.mark != lastMark {
@@ -83,7 +83,7 @@ struct TopicTrie {
     }
   }
 
-  /// No word in an empty key; else one more than it has dots.
+  /// Splits a key at dots. An empty key has no words.
   private static func words(of key: String) -> [String] {
     guard !key.isEmpty else { return [] }
     return key.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)

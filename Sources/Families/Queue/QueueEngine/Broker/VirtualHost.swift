@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A broker within the broker: exchanges, queues and policies of its own, and users let in by name.
+/// A virtual host: an isolated namespace of exchanges, queues and policies, with per-user access.
 final class VirtualHost {
   static let defaultName = "/"
 
@@ -34,7 +34,7 @@ final class VirtualHost {
 
   func removeQueue(_ name: String) { queues[name] = nil }
 
-  /// - Throws: 404.
+  /// Looks up an exchange. Throws 404 (NOT_FOUND) if it does not exist.
   func exchange(_ name: String) throws(EngineError) -> Exchange {
     if let exchange = exchanges[name] { return exchange }
     throw .amqp(
@@ -42,7 +42,7 @@ final class VirtualHost {
       hint: Self.nearest(to: name, among: exchanges))
   }
 
-  /// - Throws: 404.
+  /// Looks up a queue. Throws 404 (NOT_FOUND) if it does not exist.
   func queue(_ name: String) throws(EngineError) -> Queue {
     if let queue = queues[name] { return queue }
     throw .amqp(
@@ -55,7 +55,7 @@ final class VirtualHost {
     names.count > 300 ? nil : NearestName.hint(name, among: names.sortedNames)
   }
 
-  /// How messages name something in it: `queue 'tasks' in vhost '/'`.
+  /// Formats a resource for error messages: `queue 'tasks' in vhost '/'`.
   func resource(_ kind: String, _ name: String) -> String {
     "\(kind) '\(name)' in vhost '\(self.name)'"
   }

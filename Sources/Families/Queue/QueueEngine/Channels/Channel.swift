@@ -1,34 +1,35 @@
-/// One conversation within a connection: its consumers, and what they have not settled.
+/// An AMQP channel: its consumers and their unacknowledged deliveries.
 final class Channel {
-  /// The session that speaks through it.
+  /// The name of the session that uses this channel.
   let session: String
-  /// As messages name it.
+  /// The channel number, as shown in error messages.
   let number: Int
   unowned let connection: Connection
-  /// By tag.
+  /// The channel's consumers, keyed by consumer tag.
   var consumers: NameTable<Consumer> = [:]
   var unacked = UnackedList()
   var nextTag: UInt64 = 1
-  /// For consumers that are yet to come.
+  /// The per-consumer prefetch limit, applied to consumers created later.
   var prefetchCount = 0
-  /// For all consumers together; 0 for any number.
+  /// The prefetch limit shared by all consumers of the channel; 0 for no limit.
   var sharedPrefetchCount = 0
-  /// What counts against ``sharedPrefetchCount``.
+  /// The number of deliveries that count against ``sharedPrefetchCount``.
   var sharedCount = 0
-  /// Queues that have something for it and wait until it may be given more.
+  /// Queues that have messages for this channel and are blocked by its limits.
   var waitingQueues = OrderedObjects<Queue>()
-  /// Messages sent since its session last said something.
+  /// The number of messages delivered since the session's last command.
   var sentCount = 0
-  /// For each quorum queue that it has published to, by queue number; see ``OverflowState/mark``.
+  /// The overflow mark of each quorum queue that it has published to, by queue number; see
+  /// ``OverflowState/mark``.
   var overflowMarks: [UInt64: Int] = [:]
   var isConfirming = false
   var transaction: Transaction?
-  /// Declared last: what an empty name of a queue means.
+  /// The last declared queue, which an empty queue name refers to.
   var lastQueue = ""
-  /// Gets answers without a queue.
+  /// The direct reply-to consumer, if any.
   var replyConsumer: ReplyConsumer?
   var isOpen = true
-  /// Its connection is closing, so its consumers get no more messages.
+  /// Whether its connection is closing, so that its consumers get no more messages.
   var isClosing = false
   var hasTimer = false
   /// Set once the channel has used a queue on another node.
@@ -40,13 +41,14 @@ final class Channel {
     self.connection = connection
   }
 
-  /// All consumers may be given no more: by `basic.qos global`, or as nobody reads.
+  /// Whether delivery is blocked by the `basic.qos global` limit, by too many unread messages, or
+  /// by closing.
   var isFull: Bool {
     sharedPrefetchCount > 0 && sharedCount >= sharedPrefetchCount || sentCount >= Self.sentCountMax
       || isClosing
   }
 
-  /// How many messages a session is sent that says nothing. More would be piled up unread.
+  /// The maximum number of messages sent to an idle session, which bounds its unread backlog.
   static let sentCountMax = 10_000
 
   func takeTag() -> UInt64 {
@@ -57,25 +59,25 @@ final class Channel {
   var sortedConsumers: [Consumer] { consumers.sortedValues }
 }
 
-/// Where answers go that need no queue.
+/// A direct reply-to consumer, which receives replies without a queue.
 struct ReplyConsumer: Equatable {
   var tag: String
-  /// Behind `amq.rabbitmq.reply-to.` in a message's `reply_to`.
+  /// The part of a message's `reply_to` after `amq.rabbitmq.reply-to.`.
   var suffix: String
 
   var address: String { "\(Broker.replyPrefix).\(suffix)" }
 }
 
-/// What a transaction has put off until `tx.commit`.
+/// The publishes and acknowledgments deferred until `tx.commit`.
 struct Transaction {
-  /// A message with the way that it had when it was published.
+  /// A message with the route computed when it was published.
   struct Publication {
     var message: Message
     var route: Route
     var isMandatory: Bool
   }
 
-  /// What is to become of messages that were handed out.
+  /// How a delivery is settled.
   enum Verdict {
     case acknowledge, requeue, discard
   }

@@ -1,4 +1,4 @@
-/// A client: a user in a virtual host, with channels. Queues may be its own.
+/// A client connection: a user in a virtual host, with its channels and exclusive queues.
 ///
 /// The user, the virtual host and the exclusive queues outlast any channel; ``SessionDirectory``
 /// determines when the connection ends.
@@ -6,11 +6,11 @@ final class Connection {
   let name: String
   let user: User
   let host: VirtualHost
-  /// By session.
+  /// The open channels, keyed by session name.
   var channels: [String: Channel] = [:]
   var exclusiveQueues = OrderedObjects<Queue>()
   var isOpen = true
-  /// Set if this is the proxy of a channel on that node, which has checked the permissions.
+  /// For a proxy connection, the client's node, which has already checked permissions.
   var origin: Int?
 
   init(name: String, user: User, host: VirtualHost) {
@@ -23,9 +23,8 @@ final class Connection {
     channels.values.sorted { ($0.number, $0.session) < ($1.number, $1.session) }
   }
 
-  /// The connection that a session belongs to, and its channel there: `X.2` is channel 2 of `X`,
-  /// and a plain name has a connection with one channel.
-  /// In a cluster, `X.2@n1` is channel 2 of `X@n1`.
+  /// Parses a session name into a connection and a channel number. `X.2` is channel 2 of `X`, and a
+  /// plain name is a connection with one channel. In a cluster, `X.2@n1` is channel 2 of `X@n1`.
   static func place(ofSession name: String) -> (connection: String, channel: Int) {
     if let at = name.utf8.lastIndex(of: UInt8(ascii: "@")) {
       let (connection, channel) = place(ofLocalSession: String(name[..<at]))

@@ -1,18 +1,19 @@
-/// A message that was handed out and is not settled yet.
+/// A delivered message that has not been acknowledged or rejected yet.
 struct Delivery {
-  /// Counts on each channel from 1, with what needs no acknowledgement too.
+  /// The delivery tag. It counts from 1 on each channel, including auto-acknowledged deliveries.
   var tag: UInt64
   var entry: QueuedMessage
   var queue: Queue
-  /// Nil for what was fetched by `basic.get`.
+  /// The receiving consumer, or nil for `basic.get`.
   var consumer: Consumer?
-  /// When it was handed out, in milliseconds since 1970.
+  /// The delivery time, in milliseconds since the Unix epoch.
   var time: Int64
 }
 
-/// What a channel holds, in the order of its tags.
+/// A channel's unacknowledged deliveries, in tag order.
 ///
-/// A delivery that is settled out of turn leaves a gap, which goes when all before it are settled.
+/// A delivery settled out of order leaves a gap, which is removed once all earlier deliveries are
+/// settled.
 struct UnackedList {
   private enum Place {
     case held(Delivery)
@@ -36,12 +37,12 @@ struct UnackedList {
     count += 1
   }
 
-  /// The one that has been held the longest.
+  /// The oldest unacknowledged delivery.
   var oldest: Delivery? {
     if case .held(let delivery)? = places.first { delivery } else { nil }
   }
 
-  /// - Returns: nil if no such delivery is held.
+  /// Removes the delivery with this tag. Returns nil if there is none.
   mutating func take(_ tag: UInt64) -> Delivery? {
     let index = places.partition { $0.tag < tag }
     guard case .held(let delivery)? = places[index], delivery.tag == tag else { return nil }
@@ -51,7 +52,7 @@ struct UnackedList {
     return delivery
   }
 
-  /// All up to a tag, which must be held itself.
+  /// Removes all deliveries up to and including `tag`. Returns nil if `tag` is not in the list.
   mutating func take(upTo tag: UInt64) -> [Delivery]? {
     let index = places.partition { $0.tag < tag }
     guard case .held(let last)? = places[index], last.tag == tag else { return nil }
@@ -69,19 +70,19 @@ struct UnackedList {
     return all
   }
 
-  /// Puts back what a transaction had taken.
+  /// Reinserts deliveries that were removed, such as those of a rolled-back transaction.
   mutating func putBack(_ deliveries: [Delivery]) {
     let merged = (all + deliveries).sorted { $0.tag < $1.tag }
     places = Deque(merged.map { .held($0) })
     count = merged.count
   }
 
-  /// The number of deliveries and of the gaps between them.
+  /// The number of slots: deliveries plus gaps.
   var span: Int { places.count }
 
   var all: [Delivery] { prefix(span) }
 
-  /// The deliveries in the first part of the ``span``.
+  /// The deliveries in the first `spanMax` slots.
   func prefix(_ spanMax: Int) -> [Delivery] {
     places.prefix(spanMax).compactMap { if case .held(let delivery) = $0 { delivery } else { nil } }
   }

@@ -1,15 +1,15 @@
 import EngineAPI
 import RegularExpressions
 
-/// Somebody who may connect.
+/// A broker user account.
 final class User {
   static let guestName = "guest"
 
   let name: String
-  /// Salt and hash, as RabbitMQ's definitions have them.
+  /// The salt and hash, in the format of RabbitMQ's definitions.
   var passwordHash: [UInt8]
   var tags: [String]
-  /// By virtual host.
+  /// The user's permissions, keyed by virtual host name.
   var permissions: NameTable<Permissions> = [:]
 
   init(name: String, passwordHash: [UInt8], tags: [String] = []) {
@@ -19,9 +19,9 @@ final class User {
   }
 }
 
-/// Which names a user may configure, write to and read from.
+/// The patterns of resource names that a user may configure, write to and read from.
 struct Permissions {
-  /// What is done to a resource.
+  /// The kind of access to a resource.
   enum Action {
     case configure, write, read
   }
@@ -44,20 +44,20 @@ struct Permissions {
   }
 }
 
-/// A regular expression that names are held against, of permissions and policies.
+/// A regular expression over resource names, used by permissions and policies.
 struct NamePattern: Sendable {
   let text: String
-  /// Nil where every name matches.
+  /// The compiled pattern, or nil for `.*`, which matches every name.
   private let expression: PCREPattern?
 
-  /// - Throws: `usage` for what is no regular expression.
+  /// - Throws: `usage` if the text is not a valid regular expression.
   init(_ text: String) throws(EngineError) {
     self.text = text
     guard text != ".*" else {
       expression = nil
       return
     }
-    // An empty pattern of a permission lets nothing through.
+    // An empty permission pattern grants no access.
     let source = text.isEmpty ? "^$" : text
     do throws(RegularExpressionFault) { expression = try PCREPattern(source, .pcre) } catch {
       // A definition that an earlier release stored may have `\u0041` or an unbounded lookbehind.

@@ -42,7 +42,7 @@ extension Broker {
       result.tag = try subscribe(request, isBrief: false, on: channel)
     case .cancel(let tag): try cancel(tag, on: channel)
     case .settle(let verdict, let tags):
-      // Messages that were requeued while the node was cut off are no longer held.
+      // Ignore the tags of messages that were requeued while the node was partitioned.
       try settle(tags.compactMap { channel.unacked.take($0) }, as: verdict, on: channel)
     case .credit(let count):
       (channel.sharedPrefetchCount, channel.sentCount) = (count, 0)

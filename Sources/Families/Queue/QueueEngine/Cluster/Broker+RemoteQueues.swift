@@ -78,7 +78,7 @@ extension Broker {
       hint: "Use a prefetch limit per consumer, or a channel for each queue.")
   }
 
-  /// Tells the queues of a channel's consumers that they may send more.
+  /// Sends more credit to the queues of a channel's consumers.
   /// - Parameter isLimitNew: whether the channel-wide prefetch limit has changed.
   func giveCredit(to channel: Channel, isLimitNew: Bool = false) {
     guard let remote = channel.remote, isLimitNew || remote.deliveryCount >= Self.creditBatchCount
@@ -102,7 +102,7 @@ extension Broker {
     noteForwarding(to: queue)
   }
 
-  /// Tells a closed channel's queues to requeue its messages and remove its consumers.
+  /// Notifies a closed channel's queues, which requeue its messages and remove its consumers.
   func release(remote channel: Channel) {
     guard let cluster, let remote = channel.remote else { return }
     for queue in remote.sortedQueues { cluster.send(.closeChannel, to: queue, on: channel) }
@@ -115,7 +115,7 @@ extension Broker {
       if let pending = queue.remote?.pending.popFirst() { cluster.complete(pending, with: result) }
     case .suspension: cluster.send(.resume, to: queue)
     case .delivery(let entry, let name, let consumerTag):
-      // If the channel has closed, the queue requeues the message when it learns of that.
+      // If the channel has closed, the queue requeues the message when it receives the close.
       guard let channel = cluster.channels[name], let consumer = channel.consumers[consumerTag],
         consumer.queue === queue
       else { return }
@@ -129,8 +129,8 @@ extension Broker {
     }
   }
 
-  /// Another node is down or cut off. Its clients' messages are requeued, its transient queues are
-  /// deleted, and the consumers of its durable classic queues are canceled.
+  /// Handles a node that is down or partitioned. Its clients' messages are requeued, its transient
+  /// queues are deleted, and the consumers of its durable classic queues are canceled.
   func handleLoss(of node: Int, _ cluster: ClusterContext) throws(EngineError) {
     try closeProxies(of: node)
     let queues = cluster.queues.values.filter { $0.kind == .classic && $0.placement?.home == node }
@@ -151,7 +151,7 @@ extension Broker {
     }
   }
 
-  /// The queue object that has a queue's messages, and its broker. It is for listings and views.
+  /// The queue object that stores a queue's messages, and its broker, for listings and views.
   /// - Returns: nil if the queue cannot be reached.
   func holder(of queue: Queue) -> (queue: Queue, broker: Broker)? {
     guard let placement = queue.remote?.placement else { return (queue, self) }
@@ -165,7 +165,7 @@ extension Broker {
     return (held, home)
   }
 
-  /// Like ``holder(of:)``.
+  /// Like ``holder(of:)``, but throws instead of returning nil.
   /// - Throws: 404 if the queue cannot be reached.
   func reachableHolder(of queue: Queue) throws(EngineError) -> (queue: Queue, broker: Broker) {
     try cluster?.expectUp(queue)

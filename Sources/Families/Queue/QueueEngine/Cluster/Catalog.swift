@@ -85,10 +85,10 @@ struct Catalog {
     unstored = []
   }
 
-  /// In an order in which they can be added.
+  /// The entries in dependency order, so that they can be added one by one.
   var sorted: [CatalogEntry] { entries.sortedValues }
 
-  /// - Returns: false if the catalog has this version or a later one.
+  /// - Returns: false if the catalog already has this version or a later one.
   @discardableResult
   mutating func add(_ entry: CatalogEntry) -> Bool {
     let key = entry.definition.key
@@ -122,7 +122,7 @@ struct Catalog {
 }
 
 extension Definition {
-  /// Equal for all versions of a definition. Keys sort by kind first.
+  /// The catalog key, shared by all versions of a definition. Keys sort by kind first.
   var key: ExactText {
     let identity: JSON =
       kind == .binding ? json : .array(["vhost", "name", "user"].map { json[$0] ?? .null })

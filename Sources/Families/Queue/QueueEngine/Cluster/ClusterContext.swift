@@ -1,9 +1,8 @@
 import EngineAPI
 
-/// What a broker knows besides its own state when it is a node of a cluster, and what it has to
-/// send to the other nodes.
+/// A broker's cluster state, and its outgoing messages to the other nodes.
 final class ClusterContext {
-  /// Which changes of definitions are the node's own, and so go into the catalog.
+  /// Which definition changes count as local and are recorded in the catalog.
   enum Recording {
     case all
     /// Another node's changes are being applied. They can delete further objects here.
@@ -12,19 +11,19 @@ final class ClusterContext {
   }
 
   let node: Int
-  /// How often the node has started.
+  /// The number of times that the node has started.
   let boot: Int
   weak var directory: (any ClusterDirectory)?
   var catalog: Catalog
   var recording = Recording.all
   /// The entry of the queue that is being added from the catalog.
   var applied: CatalogEntry?
-  /// By ``QueuePlacement/id``.
+  /// The queues, keyed by ``QueuePlacement/id``.
   var queues: [String: Queue] = [:]
   /// The channels that have used queues on other nodes, by their names there.
   var channels: [String: Channel] = [:]
   var run: QueueRun?
-  /// Commands without a result, over all queues.
+  /// The number of commands awaiting a result, across all queues.
   var pendingCount = 0
   var output = NodeBroker.Output()
   /// Runs after the broker's timers.
@@ -68,7 +67,7 @@ final class ClusterContext {
     }
   }
 
-  // MARK: - Placing queues
+  // MARK: - Queue placement
 
   /// Registers a new queue, on the nodes that the catalog names or else on this one.
   func place(_ queue: Queue, at now: Int64) {
@@ -111,7 +110,7 @@ final class ClusterContext {
     return max(1, Int(clamping: size))
   }
 
-  /// This node, then running ones, then stopped ones.
+  /// Chooses a queue's members: this node first, then running nodes, then stopped ones.
   private func members(for arguments: FieldTable, _ kind: Queue.Kind) -> [Int] {
     let (all, running) = (allNodes, runningNodes)
     let others = all.filter { $0 > node } + all.filter { $0 < node }
@@ -150,7 +149,7 @@ final class ClusterContext {
 
   // MARK: - Commands
 
-  /// Whether a classic queue's home node is down or cut off.
+  /// Whether a classic queue's home node is down or partitioned.
   func isDown(_ queue: Queue) -> Bool {
     guard let placement = queue.remote?.placement, !placement.isQuorum else { return false }
     return !runningNodes.contains(placement.home)
@@ -165,7 +164,7 @@ final class ClusterContext {
       hint: "A classic queue is stored only on its home node. See \\nodes.")
   }
 
-  /// - Parameter key: where the running statement finds the result.
+  /// - Parameter key: the key under which the running statement looks up the result.
   func send(
     _ operation: QueueOperation, to queue: Queue, on channel: Channel? = nil, key: String? = nil,
     isPartOfStatement: Bool = true
@@ -185,7 +184,7 @@ final class ClusterContext {
 
   /// The result of an operation on a queue that is not on this node.
   /// - Parameter fallback: the result if a quorum queue does not respond in time.
-  /// - Throws: ``QueueRun/pending`` if the statement must run again once the result is there.
+  /// - Throws: ``QueueRun/pending`` if the statement must run again when the result arrives.
   func result(
     of operation: QueueOperation, at queue: Queue, on channel: Channel? = nil,
     fallback: QueueResult? = nil
@@ -252,7 +251,7 @@ final class ClusterContext {
     if run.openCount == 0 { output.readyRuns.append(run) }
   }
 
-  /// Ends the waits for a queue that was deleted or whose node went down.
+  /// Abandons the pending commands of a queue that was deleted or whose node went down.
   func abandonCommands(of queue: Queue, isRejecting: Bool) {
     while let pending = queue.remote?.pending.popFirst() {
       if isRejecting, case .enqueue = pending.command.operation { pending.run?.isRejected = true }
@@ -262,7 +261,7 @@ final class ClusterContext {
 }
 
 extension EngineError {
-  /// A 541 that does not come from the disk, and so does not restart the broker.
+  /// A 541 (INTERNAL_ERROR) that is not a disk error, and so does not restart the broker.
   static func internalFailure(_ explanation: String, hint: String) -> EngineError {
     var error = EngineError.amqp(.internalError, explanation, hint: hint)
     error.category = .conflict

@@ -1,4 +1,4 @@
-/// What a ``NodeBroker`` needs to know about the other nodes.
+/// A ``NodeBroker``'s view of the other nodes.
 ///
 /// Listings, views and `peek` read other nodes' state directly through it. AMQP methods use only
 /// the node lists, and reach other nodes by messages.
@@ -9,7 +9,7 @@ package protocol ClusterDirectory: AnyObject {
   var runningNodes: [Int] { get }
   /// Connected nodes whose definitions have been separate since a network partition.
   var partitionedNodes: [Int] { get }
-  /// Nil if the node is not running or cannot be reached.
+  /// A node's broker, or nil if the node is stopped or unreachable.
   func broker(of node: Int) -> NodeBroker?
   /// The members of a quorum queue that can be reached.
   func members(of queue: QueuePlacement) -> [QuorumMemberState]

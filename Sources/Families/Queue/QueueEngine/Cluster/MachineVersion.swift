@@ -8,13 +8,14 @@ enum MachineVersion: UInt8, Comparable {
   /// A quorum queue chooses consumers, requeues and applies its length limit much as a classic
   /// queue does.
   case classicRules
-  /// It follows rabbit_fifo in these respects.
+  /// A quorum queue follows rabbit_fifo for consumer selection, requeuing and its length limit.
   case fifoRules
-  /// It also sends a consumer with `no_ack` at most its prefetch limit in one round. Like RabbitMQ
-  /// 3.10, it wrongly grants credit twice for a requeued message that exceeds the delivery limit.
+  /// In addition, a consumer with `no_ack` gets at most its prefetch limit in one round. As in
+  /// RabbitMQ 3.10, credit is wrongly granted twice for a requeued message that exceeds the
+  /// delivery limit.
   case fifoCredit
-  /// As in RabbitMQ 4, it grants that credit once, dead-letters the messages of one overflow oldest
-  /// first, and keeps a stream's `x-` headers whatever their types.
+  /// As in RabbitMQ 4, that credit is granted once, the messages of one overflow are dead-lettered
+  /// oldest first, and a stream keeps `x-` headers of any type.
   case singleCredit
 
   static let current = singleCredit

@@ -4,7 +4,7 @@ import UnicodeText
 
 /// Keeps the broker's definitions equal to its ``Catalog``.
 extension NodeBroker {
-  /// What a new cluster takes over from a single broker.
+  /// The state that a new cluster inherits from a standalone broker.
   package struct Conversion {
     /// The first record of each node's catalog.
     package let catalogRecord: [UInt8]
@@ -46,14 +46,14 @@ extension NodeBroker {
     return Conversion(catalogRecord: Catalog.record(of: entries), quorumQueues: quorumQueues)
   }
 
-  /// All entries with the tombstones, for a node that connects.
+  /// All catalog entries, including tombstones, to send to a connecting node.
   package var definitions: [CatalogEntry] { context.catalog.sorted }
 
   /// The whole catalog as one record.
   package var catalogRecord: [UInt8] { Catalog.record(of: definitions) }
 
-  /// The journal is written before the catalog, so after a crash the two can differ by a change
-  /// that was not acknowledged. The catalog decides.
+  /// The journal is written before the catalog, so after a crash they can differ by an
+  /// unacknowledged change. The catalog wins.
   func adoptCatalog() throws(EngineError) {
     context.recording = .nothing
     defer { context.recording = .all }
@@ -71,8 +71,8 @@ extension NodeBroker {
     }
   }
 
-  /// Applies another node's entries, as far as they are newer.
-  /// - Returns: those entries.
+  /// Applies those of another node's entries that are newer than the local ones.
+  /// - Returns: the entries that were applied.
   package func merge(_ entries: [CatalogEntry]) throws(EngineError) -> [CatalogEntry] {
     var changes: [(new: CatalogEntry, old: CatalogEntry?)] = []
     for var entry in entries {
@@ -123,7 +123,7 @@ extension NodeBroker {
         adopted[key] = own.tombstone
         continue
       }
-      // A Raft member that has lost its log must not return.
+      // A Raft member that has lost its log must not rejoin.
       let isLost = other.placement.map { context.catalog.deletedQuorumQueues.contains($0.id) }
       guard own.supersedes(other), isLost != true else { continue }
       other.version = (time, context.node)
@@ -132,7 +132,7 @@ extension NodeBroker {
     _ = try merge(adopted.sorted { $0.key < $1.key }.map(\.value))
   }
 
-  /// Exchanges and queues cannot be changed, so another version is another object.
+  /// Exchanges and queues are immutable, so a new version means that the object was recreated.
   private static func isRebuilt(_ entry: CatalogEntry, after old: CatalogEntry) -> Bool {
     entry.definition.kind == .exchange
       ? entry.definition != old.definition : entry.placement != old.placement

@@ -1,18 +1,18 @@
 import EngineAPI
 
-/// A queue as one node knows it, for the cluster's views.
+/// One node's view of a queue, for the cluster's views.
 package struct QueueOverview {
-  /// With the virtual host in front, unless that is `/`.
+  /// The queue name, prefixed with its virtual host unless that is `/`.
   package let name: String
   /// `classic`, `quorum` or `stream`.
   package let type: String
   package let placement: QueuePlacement
   package let isDurable: Bool
-  /// Nil unless the queue is a classic queue on this node.
+  /// The message counts, or nil unless this is a classic queue on this node.
   package let counts: QueueCounts?
 }
 
-/// The messages in one copy of a queue.
+/// The message counts of one replica of a queue.
 package struct QueueCounts: Equatable, Sendable {
   package let readyCount: Int
   package let unackedCount: Int
@@ -36,6 +36,6 @@ extension NodeBroker {
     }
   }
 
-  /// The number of clients' connections.
+  /// The number of client connections.
   package var connectionCount: Int { broker.connections.values.count { $0.origin == nil } }
 }

@@ -10,11 +10,11 @@ import Storage
 ///
 /// It sends nothing itself. After each call, its owner takes the ``Output`` and delivers it.
 package final class NodeBroker {
-  /// What the broker needs its owner to do.
+  /// The side effects that the broker's owner must carry out.
   package struct Output {
-    /// Changes for all other nodes.
+    /// Definition changes to broadcast to all other nodes.
     package internal(set) var definitions: [CatalogEntry] = []
-    /// Must be stored before anything is sent.
+    /// A catalog record that must be persisted before any message is sent.
     package internal(set) var catalogRecord: [UInt8]?
     package internal(set) var quorumQueues: [(placement: QueuePlacement, isDeleted: Bool)] = []
     package internal(set) var commands: [(queue: QueuePlacement, command: QueueCommand)] = []
@@ -55,7 +55,7 @@ package final class NodeBroker {
     if !records.isEmpty { try step { () throws(EngineError) in try adoptCatalog() } }
   }
 
-  /// Runs work that no client asked for, as one record of the journal.
+  /// Runs background work as one journal record.
   func step(_ work: () throws(EngineError) -> Void) throws(EngineError) {
     broker.now = max(broker.now, queueEngine.environment.time.nowMilliseconds)
     broker.trace = Trace()
@@ -89,7 +89,7 @@ package final class NodeBroker {
 
   // MARK: - Clients
 
-  /// The next statement in a session of this broker belongs to a run, until ``end()``.
+  /// Associates the next statement in any of this broker's sessions with `run`, until ``end()``.
   package func begin(_ run: QueueRun) { context.run = run }
 
   package func end() { context.run = nil }
@@ -100,7 +100,7 @@ package final class NodeBroker {
   /// A session for completion and exports, which is not registered with the broker.
   package var inspectingSession: any Session { QueueSession(name: "inspect", engine: queueEngine) }
 
-  /// The words with which the wire protocol marks a session as that of an AMQP client.
+  /// The command with which the wire protocol marks a session as belonging to an AMQP client.
   package static let remoteMark = [Array(SessionDirectory.remoteCommand.utf8)]
 
   package func closeChannel(of session: String) throws(EngineError) {
@@ -135,20 +135,20 @@ package final class NodeBroker {
 
   /// Runs a command for a classic queue of this node.
   package func serve(_ command: QueueCommand, at id: String) throws(EngineError) {
-    // The sender learns of a deleted queue from the definitions.
+    // Ignore commands for a deleted queue. The sender sees the deletion in the definitions.
     guard let queue = context.queues[id], queue.remote == nil else { return }
     try step { () throws(EngineError) in try broker.serve(command, at: queue) }
     if case .enqueue(_, true) = command.operation { try queueEngine.settle() }
   }
 
-  /// Takes an event from a classic queue.
+  /// Handles an event from a classic queue.
   package func receive(_ event: QueueEvent, from id: String) {
     guard let queue = context.queues[id] else { return }
     broker.now = max(broker.now, queueEngine.environment.time.nowMilliseconds)
     broker.receive(event, from: queue, context)
   }
 
-  /// Takes one event of a batch from a quorum queue, unless it is a duplicate.
+  /// Handles one event of a batch from a quorum queue, unless it is a duplicate.
   package func receive(event index: Int, of batch: QuorumReplica.Batch, from id: String) {
     guard batch.boot == context.boot, let remote = context.queues[id]?.remote,
       remote.receivedCount == batch.start + index
@@ -178,7 +178,7 @@ package final class NodeBroker {
 
   package func makeReplica(of id: String, messages: [UInt8]) throws(EngineError) -> QuorumReplica? {
     guard let queue = context.queues[id] else { return nil }
-    // Every member must apply every entry to its end, so a replica has no limits.
+    // Every member must apply each entry completely, so a replica's budget is unlimited.
     return try QuorumReplica(
       .queue(queue), messages: messages, budget: StatementBudget(interrupt: InterruptFlag()))
   }

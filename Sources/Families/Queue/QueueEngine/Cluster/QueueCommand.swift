@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What a channel asks of a queue on another node, or of a quorum queue.
+/// An operation that a channel requests from a queue on another node, or from a quorum queue.
 enum QueueOperation {
   /// The fields of `basic.consume` that the queue needs.
   struct Subscription {
@@ -19,7 +19,7 @@ enum QueueOperation {
   /// The client has read its deliveries, or changed the channel's prefetch limit.
   case credit(sharedPrefetchCount: Int)
   case closeChannel
-  /// Counts messages and consumers. `isUse` restarts the time of `x-expires`.
+  /// Counts messages and consumers. `isUse` restarts the `x-expires` timer.
   case count(isUse: Bool)
   case purge
   /// `rabbitmqadmin get`: fetches messages and settles them at once.
@@ -45,13 +45,13 @@ enum QueueOperation {
   }
 }
 
-/// A ``QueueOperation`` on its way from a client's node to a queue.
+/// A ``QueueOperation`` sent from a client's node to a queue.
 ///
 /// In a Raft log it is stored as the origin, boot, number, received count and channel, then a byte
 /// for the operation and the operation's fields in the order of their declaration.
 package struct QueueCommand {
   package let origin: Int
-  /// How often the origin has started.
+  /// The number of times that the origin node has started.
   let boot: Int
   /// Counts the origin's commands to this queue from 1, so that a resent one is applied once.
   let number: Int

@@ -5,7 +5,7 @@ struct QueueResult {
   var error: EngineError?
   /// False if the queue rejected a published message.
   var isAccepted = true
-  /// For a purge, the count from before it.
+  /// The number of ready messages; for a purge, the number before it.
   var readyCount = 0
   var consumerCount = 0
   /// The tag of a new consumer.
@@ -14,14 +14,14 @@ struct QueueResult {
   var entries: [QueuedMessage] = []
 }
 
-/// What a queue sends to a client's node.
+/// An event that a queue sends to a client's node.
 package struct QueueEvent {
   enum Content {
-    /// For the oldest command that has no result yet.
+    /// The result of the oldest pending command.
     case result(QueueResult)
     /// The entry's `sequence` is the queue's delivery tag.
     case delivery(QueuedMessage, channel: String, consumer: String)
-    /// The queue lost contact with the node, and delivers nothing until it is told to resume.
+    /// The queue lost contact with the node, and delivers nothing until it receives `resume`.
     case suspension
   }
 

@@ -6,8 +6,8 @@ package struct QueuePlacement: Equatable, Sendable {
   package let id: String
   /// Whether a Raft group stores the queue. This is also true for a stream.
   package let isQuorum: Bool
-  /// A classic queue's home node, or a quorum queue's members with its first leader in front.
-  /// Never empty.
+  /// A classic queue's home node, or a quorum queue's members with the initial leader first. Never
+  /// empty.
   package let nodes: [Int]
 
   /// The node on which the queue was declared.

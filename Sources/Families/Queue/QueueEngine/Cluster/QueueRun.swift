@@ -8,18 +8,19 @@ import EngineAPI
 package final class QueueRun {
   static let pending = EngineError("pending", .conflict, "the queue has not responded yet")
 
-  /// By queue, operation and channel.
+  /// The results received so far, keyed by queue, operation and channel.
   var results: [String: QueueResult] = [:]
-  /// Commands of the statement that have no result yet.
+  /// The number of the statement's commands that have no result yet.
   package internal(set) var openCount = 0
-  /// A queue rejected one of the statement's messages, or went down before it had the message.
+  /// Whether a queue rejected one of the statement's messages, or went down before receiving it.
   package internal(set) var isRejected = false
-  /// The client must not get a response before all queues have its messages.
+  /// Whether the response must wait until all queues have confirmed the statement's messages.
   package internal(set) var awaitsConfirms = false
   /// The error for the client if the result that it waits for does not come in time. Nil if the
   /// statement waits until the queue's node is known to be down.
   package internal(set) var timeoutError: EngineError?
-  /// The statement stopped waiting, and should do without the results if it can.
+  /// Whether the wait timed out, so that the statement should proceed without the results if it
+  /// can.
   package var hasTimedOut = false
   /// Whether the statement sent a command that changes a queue.
   package internal(set) var hasChanged = false

@@ -4,7 +4,7 @@ import Storage
 /// A Raft snapshot has, in this order: the time, whether the queue has expired, the policy's
 /// values, all messages by sequence, the broker's ``TransientState``, the proxies, and the clients.
 extension QuorumReplica {
-  /// What a ``TransientState`` lacks about a proxy.
+  /// The proxy state that ``TransientState`` does not include.
   private struct Proxy {
     var name: String
     var origin: Int

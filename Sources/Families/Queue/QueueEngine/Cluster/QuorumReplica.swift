@@ -4,9 +4,8 @@ import Storage
 /// The state machine of a quorum queue or stream on one member: a broker in memory with that one
 /// queue.
 ///
-/// Publishes, subscriptions, fetches and acknowledgments are all entries of the Raft log, so each
-/// member knows which consumer holds which message, and a new leader continues where the old one
-/// stopped.
+/// Publishes, subscriptions, fetches and acknowledgments are all Raft log entries, so every member
+/// tracks which consumer holds which message, and a new leader resumes where the old one stopped.
 ///
 /// A log entry is the leader's time and a byte for its kind: 0 and a ``QueueCommand``, 1 for timers
 /// only, 2 and a policy's values, or 3 and a node that the leader cannot reach. The upper four bits
@@ -19,7 +18,7 @@ import Storage
 ///
 /// **Source:** RabbitMQ 3.10, rabbit_fifo.
 package final class QuorumReplica {
-  /// What the queue knows about a node that has sent commands.
+  /// The queue's session state for a node that has sent commands.
   struct Client {
     var boot: Int
     var commandCount = 0
@@ -33,12 +32,12 @@ package final class QuorumReplica {
   package struct Batch {
     package let node: Int
     let boot: Int
-    /// How many events precede these.
+    /// The number of events that precede this batch.
     let start: Int
     package fileprivate(set) var events: [QueueEvent]
   }
 
-  /// What the leader must do after an entry. Followers discard it.
+  /// Side effects that the leader performs after applying an entry. Followers discard them.
   package struct Effects {
     package fileprivate(set) var batches: [Batch] = []
     fileprivate(set) var deadLetters: [(message: Message, reason: DeadLetter.Reason)] = []
@@ -75,7 +74,7 @@ package final class QuorumReplica {
       kind: arguments[field: "x-queue-type"] == .text("stream") ? .stream : .quorum,
       isDurable: true, arguments: arguments)
     let queue = broker.makeQueue(plan, in: host)
-    // The time of `x-expires` starts with the first entry.
+    // The `x-expires` timer starts with the first entry.
     (broker.timers, queue.hasIdleTimer) = (TimerQueue(), false)
     return (broker, queue)
   }

@@ -3,7 +3,7 @@
 ///
 /// **Source:** RabbitMQ 3.10, rabbit_queue_type and rabbit_fifo_client.
 final class RemoteQueue {
-  /// A command without a result.
+  /// A command that is awaiting its result.
   struct Pending {
     let command: QueueCommand
     let run: QueueRun?
@@ -12,23 +12,23 @@ final class RemoteQueue {
 
   let placement: QueuePlacement
   var commandCount = 0
-  /// Results arrive in the order of the commands.
+  /// The commands awaiting results, which arrive in the same order.
   var pending = Deque<Pending>()
-  /// A quorum queue numbers its events, because a new leader sends some of them again.
+  /// The number of events received, used to skip those that a new leader resends.
   var receivedCount = 0
 
   init(_ placement: QueuePlacement) { self.placement = placement }
 }
 
-/// What a channel remembers about the ``RemoteQueue``s that it has used.
+/// A channel's state for the ``RemoteQueue``s that it has used.
 final class RemoteChannel {
-  /// The name of its proxy at those queues. No later channel has the same.
+  /// The name of the channel's proxy at those queues. It is never reused.
   let name: String
-  /// By number.
+  /// The remote queues used, keyed by queue number.
   var queues: [UInt64: Queue] = [:]
   /// By queue number: deliveries with lower tags are from before the queue's node went down.
   var firstValidTags: [UInt64: UInt64] = [:]
-  /// Deliveries since the queues were last told that the client is reading.
+  /// The number of deliveries since credit was last sent to the queues.
   var deliveryCount = 0
 
   init(name: String) { self.name = name }

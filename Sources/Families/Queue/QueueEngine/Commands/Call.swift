@@ -6,10 +6,11 @@ struct Call {
   private var words: [[UInt8]] = []
   private var values: [(name: String, value: [UInt8]?)] = []
 
-  /// Tells words from options.
+  /// Parses a command line into positional words and options.
   ///
-  /// An option is `name=value` with a name that the command knows, or a flag alone. Whatever is
-  /// needed as a word is one, even if it looks like an option: a body may say anything.
+  /// An option is a flag, or `name=value` with a name that the command accepts. A token needed as a
+  /// positional word is treated as one even if it looks like an option, since a body can contain
+  /// anything.
   /// - Returns: nil if the line does not start with the name of a command.
   init?(_ line: [[UInt8]]) throws(EngineError) {
     guard let (command, count) = CommandTable.find(line) else { return nil }
@@ -21,7 +22,7 @@ struct Call {
       words = [Array(named.dropFirst(Self.namePrefix.count))]
       parts = parts.dropFirst(2)
     }
-    // Programs put the words first, and then nothing has to be told apart.
+    // Programs put the positional words first, in which case there is no ambiguity.
     let needed = command.words.count - command.optionalCount
     let options = parts.map { Self.option($0, of: command) }
     var missing = max(0, needed - options.count { $0 == nil })
@@ -53,12 +54,12 @@ struct Call {
     return isOption ? [[], Array(namePrefix.utf8) + name] : [name]
   }
 
-  /// `header.` and a short string.
+  /// The longest option name: `header.` plus a 255-byte short string.
   private static let optionNameLengthMax = 262
 
-  /// The option that a word is; nil if it is none of the command's.
+  /// Parses a token as an option. Returns nil if the command has no such option.
   private static func option(_ part: [UInt8], of command: Command) -> (String, [UInt8]?)? {
-    // No name is as long as a body may be.
+    // Limit the search for `=` to the maximum name length, since a body can be very long.
     let equals = part.withUnsafeBytes { part in
       let start = UnsafeRawBufferPointer(rebasing: part.prefix(optionNameLengthMax + 1))
       return ByteSearch.firstIndex(of: UInt8(ascii: "="), in: start)
@@ -106,7 +107,7 @@ struct Call {
     return nil
   }
 
-  /// - Throws: `usage` for what is neither yes nor no.
+  /// - Throws: `usage` if the value is not a Boolean.
   private func flag(_ name: String) throws(EngineError) -> Bool? {
     guard let found = values.last(where: { $0.name == name }) else { return nil }
     guard let value = found.value else { return true }
@@ -126,7 +127,7 @@ struct Call {
     return number
   }
 
-  /// `arguments={…}`, and each `x-…=` besides.
+  /// The argument table, from `arguments={…}` and any `x-…=` options.
   private func arguments() throws(EngineError) -> FieldTable {
     var table: FieldTable = []
     for (name, value) in values {
@@ -142,7 +143,7 @@ struct Call {
     return table
   }
 
-  /// `properties={…}`, and each property by its name.
+  /// The message properties, from `properties={…}` and individually named options.
   private func properties() throws(EngineError) -> MessageProperties {
     var properties = MessageProperties()
     for (name, bytes) in values {
@@ -163,7 +164,7 @@ struct Call {
     return properties
   }
 
-  /// A value that was typed: JSON where it is some, else a text.
+  /// Parses a typed value as JSON, or else treats it as a string.
   private static func value(_ bytes: [UInt8]) -> FieldValue {
     if let json = try? JSON(parsing: bytes), let value = FieldValue(json) { return value }
     return .longString(bytes)
@@ -183,7 +184,7 @@ struct Call {
 }
 
 extension Call {
-  /// The request that the command stands for.
+  /// The AMQP request that this command represents.
   /// - Parameter exists: looks up the queue or exchange in `publish DESTINATION BODY`.
   func request(
     _ method: AMQPMethod,

@@ -2,17 +2,17 @@ import EngineAPI
 
 /// A command of the prompt: its syntax, and the AMQP method or local action that it runs.
 struct Command: Sendable {
-  /// What a word behind the name is, for messages and completion.
+  /// The role of a positional word, for error messages and completion.
   enum Word: String, Sendable {
     case queue, exchange, body, tag, destination, source, mode
     case consumer = "consumer_tag"
   }
 
-  /// `name=value` in any order behind the words.
+  /// A `name=value` option. Options follow the positional words, in any order.
   struct Option: Sendable {
-    /// What the value is.
+    /// The type of an option's value.
     enum Kind: Sendable {
-      /// `durable` alone means `durable=true`.
+      /// A Boolean flag: a bare `durable` means `durable=true`.
       case flag
       case text, number, table, queue, exchange
     }
@@ -39,7 +39,7 @@ struct Command: Sendable {
       summary: "the exchange to publish to; omit it for the default exchange"
     )
     static let routingKey = text("routing_key", "the key that is matched against bindings")
-    /// Clients may leave the answer out; here there always is one.
+    /// Accepted but ignored: the prompt always returns a reply.
     static let noWait = flag("nowait", "ignored")
   }
 
@@ -50,15 +50,15 @@ struct Command: Sendable {
     case local(LocalAction)
   }
 
-  /// As typed: `queue.declare`.
+  /// The command name, such as `queue.declare`.
   let name: String
   let words: [Word]
-  /// How many of the words may be left out, from the end.
+  /// The number of trailing positional words that are optional.
   let optionalCount: Int
   let options: [Option]
   let action: Action
 
-  /// - Parameter name: of a short form, such as `get`.
+  /// - Parameter name: the name of a short form, such as `get`.
   init(
     _ method: AMQPMethod, as name: String? = nil, _ words: [Word] = [], optionalCount: Int = 0,
     _ options: [Option] = []
@@ -75,7 +75,7 @@ struct Command: Sendable {
     (self.optionalCount, action) = (optionalCount, .local(run))
   }
 
-  /// Whether an option such as `x-max-length=10` stands for a field of `arguments`.
+  /// Whether an option such as `x-max-length=10` is shorthand for a field of `arguments`.
   var takesArguments: Bool { hasOption("arguments") }
 
   /// Whether message properties are options too.
@@ -85,7 +85,7 @@ struct Command: Sendable {
 
   func hasOption(_ name: String) -> Bool { options.indices.contains { options[$0].name == name } }
 
-  /// The name of the flag that a word is.
+  /// The name of the flag that `word` spells, or nil if it is not a flag.
   func flag(spelled word: [UInt8]) -> String? {
     options.indices.first { index in
       options[index].kind == .flag && options[index].name.utf8.count == word.count

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The commands of the prompt, except for the lines of RabbitMQ's own tools.
+/// The prompt's commands, excluding RabbitMQ's command-line tools.
 enum CommandTable {
   static let commands: [Command] =
     exchangeCommands + queueCommands + messageCommands + channelCommands + localCommands
@@ -12,8 +12,8 @@ enum CommandTable {
 
   static func command(_ name: String) -> Command? { byName[name] }
 
-  /// The command that some words begin with, and how many of them are its name: a dot and a blank
-  /// are the same.
+  /// Finds the command that the words start with, and how many words form its name. A space is
+  /// equivalent to a dot.
   static func find(_ words: [[UInt8]]) -> (command: Command, wordCount: Int)? {
     guard let first = words.first else { return nil }
     let name = String(decoding: first, as: UTF8.self)
@@ -22,7 +22,7 @@ enum CommandTable {
     {
       return (command, 2)
     }
-    // `queue declare tasks` comes as `declare tasks`: the family's name is a route.
+    // `queue declare tasks` arrives as `declare tasks`, because the shell consumes the family name.
     return (byName[name.lowercased()] ?? byName["queue.\(name)"]).map { ($0, 1) }
   }
 

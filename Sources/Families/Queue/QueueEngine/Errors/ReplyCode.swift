@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Why a broker refuses something, and what it closes because of it.
+/// AMQP reply codes. Each determines whether an error closes the channel or the connection.
 ///
 /// **Source:** AMQP 0-9-1, 1.2 "AMQP-defined constants": soft errors close the channel, hard ones
 /// the connection.
@@ -55,7 +55,7 @@ enum ReplyCode: Int, Sendable {
 }
 
 extension EngineError {
-  /// An error of the broker, in RabbitMQ's words.
+  /// A broker error, formatted as RabbitMQ does.
   static func amqp(_ code: ReplyCode, _ explanation: String, hint: String? = nil) -> EngineError {
     var error = EngineError(
       String(code.rawValue), code.category, "\(code.name) - \(explanation)", hint: hint)
@@ -63,7 +63,7 @@ extension EngineError {
     return error
   }
 
-  /// Something that no client would have sent: it closes nothing.
+  /// A prompt usage error that an AMQP client could not cause. It closes nothing.
   static func usage(_ message: String, hint: String? = nil) -> EngineError {
     EngineError("usage", .usage, message, hint: hint)
   }

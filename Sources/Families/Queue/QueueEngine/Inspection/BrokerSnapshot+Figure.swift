@@ -7,7 +7,7 @@ import EngineAPI
 ///     ├─ order.*.eu ─▶  eu-orders      5        4          2
 ///     └─ order.# ────▶  audit        812        0       none
 extension BrokerSnapshot {
-  /// Longer keys do not lengthen the other arrows.
+  /// The maximum key width used for aligning arrows. Longer keys do not widen other rows.
   private static let alignedKeyLengthMax = 24
 
   func figure() -> Figure {
@@ -39,7 +39,7 @@ extension BrokerSnapshot {
     return link.arguments ?? (link.kind == Exchange.Kind.fanout.rawValue ? "all" : link.key)
   }
 
-  /// The row of a link, after that of its exchange if it is the exchange's first.
+  /// A link's row, preceded by its exchange's row if it is that exchange's first link.
   private func rows(at index: Int, keyWidth: Int) -> [FigureTable.Row] {
     let link = links[index]
     let isLast = index == links.count - 1 || links[index + 1].exchange != link.exchange

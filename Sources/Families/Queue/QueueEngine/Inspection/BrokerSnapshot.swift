@@ -8,11 +8,11 @@ struct BrokerSnapshot: Snapshot {
     var kind: String
     var key: String
     var destination: String
-    /// Nil for an exchange.
+    /// The destination queue's state, or nil if the destination is an exchange.
     var queue: QueueState?
-    /// What a binding of a headers exchange matches, as JSON.
+    /// The match arguments of a headers exchange binding, as JSON.
     var arguments: String?
-    /// The destination is the alternate exchange.
+    /// Whether the destination is the alternate exchange.
     var isAlternate = false
   }
 
@@ -80,7 +80,7 @@ struct BrokerSnapshot: Snapshot {
     if room > 0 { links.append(last) }
   }
 
-  /// The first elements in an order, without sorting the others.
+  /// The smallest elements under an ordering, without sorting the rest.
   private static func smallest<Element>(
     _ count: Int, of elements: some Sequence<Element>, by isBefore: (Element, Element) -> Bool
   ) -> [Element] {
@@ -97,7 +97,7 @@ struct BrokerSnapshot: Snapshot {
   }
 
   var claim: Claim? {
-    // A proof connects to the default host alone.
+    // `\prove` connects only to the default virtual host.
     let isReachable = host == VirtualHost.defaultName
     if isReachable, let deadEnd {
       let name = QuotedWord.text(of: deadEnd)
@@ -141,6 +141,6 @@ extension BrokerSnapshot.QueueState {
     isStream = queue.kind == .stream
   }
 
-  /// Messages are waiting, and there is no consumer. A stream's messages do not wait for one.
+  /// Whether messages are ready but there is no consumer. Always false for a stream.
   var isStuck: Bool { readyCount > 0 && consumerCount == 0 && !isStream }
 }

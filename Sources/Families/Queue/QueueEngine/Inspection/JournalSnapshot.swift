@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// `\view queue.journal`: the end of the journal, and what of everything a power cut would lose.
+/// `\view queue.journal`: the tail of the journal, and the data that a power failure would lose.
 struct JournalSnapshot: Snapshot {
   struct Record: Equatable, Sendable {
     var lsn: UInt64
@@ -18,17 +18,18 @@ struct JournalSnapshot: Snapshot {
   var durableLSN: UInt64
   var unsyncedRecordCount: Int
   var sync: String
-  /// Messages that the journal keeps.
+  /// The number of messages stored in the journal.
   var persistentCount = 0
-  /// Messages that only memory has.
+  /// The number of messages that exist only in memory.
   var transientCount = 0
   var transientQueueCount = 0
   var newestRecords: [Record]
   var failure: String?
-  /// What the last opening cut off, and why; nil if the journal was whole.
+  /// A description of the journal tail that the last recovery truncated, or nil if the journal was
+  /// intact.
   var cut: String?
 
-  /// Nil before the journal is open.
+  /// Returns nil if the journal is not open yet.
   init?(_ engine: QueueEngine) {
     let broker = engine.broker
     guard let log = broker.wal.log else { return nil }
@@ -94,7 +95,7 @@ struct JournalSnapshot: Snapshot {
   }
 }
 
-/// Records of the journal as a person reads them.
+/// Formats journal records for display.
 enum EntryWords {
   private static let entriesShownMax = 3
 
@@ -116,7 +117,7 @@ enum EntryWords {
     }
   }
 
-  /// - Parameter body: of the message that the entries behind it are about.
+  /// - Parameter body: an excerpt of the most recent message entry, which later entries refer to.
   private static func entry(
     _ reader: inout RecordReader, _ body: inout String, _ broker: Broker
   ) throws(RecordFault) -> String? {

@@ -1,6 +1,6 @@
-/// What of a queue's messages a power cut would leave.
+/// A queue's message counts, split by whether the messages survive a restart.
 struct QueueContents: Equatable, Sendable {
-  /// Persistent messages of a durable queue, the held ones too.
+  /// The number of persistent messages in a durable queue, including unacknowledged ones.
   var durableCount = 0
   var transientCount = 0
 

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What `\view` can show.
+/// The topics of `\view`.
 extension QueueEngine {
   private static let argumentCountMax = 200
 

@@ -21,7 +21,7 @@ extension QueueSnapshot {
         title: "queue", subject: host == VirtualHost.defaultName ? name : "\(name) in \(host)",
         facts: [type, "ready \(readyCount)", "unacked \(unackedCount)"], body: .stack(parts),
         claim: claim, keys: keys,
-        // A name such as `a` is also a word of the sentences.
+        // Skip one-letter names such as `a`, which also occur as ordinary words in the text.
         participants: holders.prefix(Self.holdersShownMax).map(\.session).filter { $0.count > 1 }))
   }
 

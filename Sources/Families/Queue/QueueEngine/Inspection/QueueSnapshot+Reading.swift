@@ -1,12 +1,12 @@
 import EngineAPI
 import Storage
 
-/// Takes the snapshot of a queue, at a cost that does not grow with its messages.
+/// Builds a queue's view in time independent of its number of messages.
 extension QueueSnapshot {
   private static let readyShownMax = 6
-  /// For each holder.
+  /// The maximum number of unacknowledged messages shown per holder.
   private static let heldShownMax = 4
-  /// For each channel.
+  /// The maximum number of deliveries scanned per channel.
   private static let deliveriesScannedMax = 512
 
   init(_ queue: Queue, _ broker: Broker, now: Int64) throws(EngineError) {
@@ -79,7 +79,7 @@ extension QueueSnapshot {
     holder.held.append(Entry(delivery.entry, of: delivery.queue, tag: delivery.tag))
   }
 
-  /// If only one channel was not scanned to its end, it has the messages that were not found.
+  /// If only one channel was scanned incompletely, attributes the missing messages to it.
   private mutating func countUnscanned(_ channels: [Channel]) {
     let unscanned = channels.filter { !Self.isScanned($0) }
     guard unscanned.count == 1, unscanned[0].transaction == nil,
@@ -125,7 +125,8 @@ extension QueueSnapshot {
       }
   }
 
-  /// How many messages consumers would take at once; nil if their prefetch limits do not tell.
+  /// The number of messages that the consumers would accept immediately, or nil if their prefetch
+  /// limits do not determine it.
   private static func capacity(of consumers: [Consumer], in queue: Queue, upTo count: Int) -> Int? {
     if queue.hasSingleActiveConsumer, !consumers.isEmpty { return nil }
     var capacity = 0

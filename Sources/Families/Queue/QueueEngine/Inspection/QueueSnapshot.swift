@@ -8,37 +8,38 @@ struct QueueSnapshot: Snapshot {
     var session: String
     /// Empty for messages from `basic.get` or from a canceled consumer.
     var consumer: String
-    /// 0 for no limit.
+    /// The prefetch limit, or 0 for none.
     var prefetchCount: Int
     var heldCount: Int
     var isActive: Bool
-    /// It uses `no_ack`.
+    /// Whether the consumer uses `no_ack`.
     var isAutomatic = false
-    /// Its channel is at the limit that all its consumers share.
+    /// Whether its channel has reached the shared prefetch limit.
     var isChannelFull = false
-    /// It is a client of `loupe serve` or of another node, and not a session of this broker.
+    /// Whether it is a client of `loupe serve` or of another node, rather than a session of this
+    /// broker.
     var isRemote: Bool
-    /// The oldest of its messages.
+    /// Its oldest unacknowledged messages.
     var held: [Entry] = []
   }
 
-  /// A message.
+  /// One message in the view.
   struct Entry: Equatable, Sendable {
     var sequence: UInt64
     var text: String
     var isPersistent: Bool
     var deliveryCount: Int
-    /// The journal has it.
+    /// Whether the message is stored in the journal.
     var isStored: Bool
-    /// Nil while it is ready.
+    /// The delivery tag, or nil while the message is ready.
     var deliveryTag: UInt64?
   }
 
-  /// What closing one session's channel would do.
+  /// The predicted effect of closing one session's channel.
   struct Failure: Equatable, Sendable {
     var session: String
     var heldCount: Int
-    /// The queue is exclusive, or would be deleted with its last consumer.
+    /// Whether the queue would be deleted, because it is exclusive or this is its last consumer.
     var deletesQueue: Bool
     /// How many of the messages other consumers would get at once. Nil if that depends on a TTL or
     /// a limit.
@@ -60,12 +61,12 @@ struct QueueSnapshot: Snapshot {
   var front: [Entry] = []
   /// The only session that holds messages, if closing it would just make them ready again.
   var soleHolder: String?
-  /// The session that a message published now would go to at once.
+  /// The session that would immediately receive a newly published message.
   var nextReader: String?
-  /// For the session that holds the most messages.
+  /// The predicted failure of the session with the most unacknowledged messages.
   var failure: Failure?
   var settings: QueueSettings
-  /// Messages in each five seconds of the last minute, oldest first.
+  /// Messages published in each five-second interval of the last minute, oldest first.
   var published: [Int]
   var acknowledged: [Int]
 }

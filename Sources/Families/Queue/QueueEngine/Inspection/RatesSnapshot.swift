@@ -1,15 +1,16 @@
 import EngineAPI
 
-/// `\view queue.rates`: what came and went in the last minute, queue by queue.
+/// `\view queue.rates`: each queue's publish, delivery and acknowledgment counts for the last
+/// minute.
 struct RatesSnapshot: Snapshot {
   struct QueueRates: Equatable, Sendable {
     var name: String
-    /// Messages in the last minute.
+    /// The number of messages published in the last minute.
     var publishedCount: Int
     var deliveredCount: Int
     var acknowledgedCount: Int
     var readyCount: Int
-    /// In stretches of five seconds, the oldest first.
+    /// Publish counts per five-second interval, oldest first.
     var published: [Int]
   }
 
@@ -32,7 +33,7 @@ struct RatesSnapshot: Snapshot {
       }
     }
     queueCount = all.count
-    // The busiest first; names decide between equals.
+    // Sort the busiest queues first, breaking ties by name.
     all.sort { ($1.publishedCount, $0.name) < ($0.publishedCount, $1.name) }
     queues = Array(all.prefix(Self.queuesShownMax))
   }
@@ -68,7 +69,7 @@ struct RatesSnapshot: Snapshot {
         claim: claim))
   }
 
-  /// Rates are what has been; a proof can't bring them about again.
+  /// An observation only, because `\prove` cannot reproduce past rates.
   var claim: Claim? {
     guard let growing = queues.first(where: { $0.publishedCount > $0.deliveredCount }) else {
       guard queues.contains(where: { $0.publishedCount > 0 }) else { return nil }

@@ -1,9 +1,9 @@
 import EngineAPI
 import Storage
 
-/// What opening found on the disk: shown by `\crash`.
+/// The result of recovery, shown by `\crash`.
 struct RecoverySnapshot: Snapshot {
-  /// A queue that came back.
+  /// A recovered queue.
   struct QueueState: Equatable, Sendable {
     var name: String
     var messageCount: Int
@@ -53,7 +53,7 @@ struct RecoverySnapshot: Snapshot {
         claim: claim))
   }
 
-  /// Seen once: what was transient is gone.
+  /// An observation only: it cannot be repeated, because the transient state is already lost.
   var claim: Claim? {
     let queues =
       counted(queueCount, "durable queue was recovered", "durable queues were recovered")

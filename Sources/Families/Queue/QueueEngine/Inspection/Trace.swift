@@ -1,9 +1,9 @@
 import EngineAPI
 import Storage
 
-/// What a command did, step by step: shown by `\why`.
+/// The steps of a command, shown by `\why`.
 struct Trace: Snapshot {
-  /// What happened in a queue.
+  /// An event in a queue.
   enum Event: Equatable, Sendable {
     case queued(position: Int)
     case handed(consumer: String, session: String, isAutomatic: Bool)
@@ -16,7 +16,7 @@ struct Trace: Snapshot {
     case subscribed(readyCount: Int, unackedCount: Int, obstacle: String?)
     case back(count: Int)
     case deadLettered(exchange: String, reason: String)
-    /// Sent to a classic queue's home node, or with nil to a quorum queue's leader.
+    /// Sent to a classic queue's home node, or to a quorum queue's leader if `home` is nil.
     case forwarded(home: Int?)
     /// The events of a stream.
     case appended(offset: UInt64)
@@ -88,7 +88,8 @@ struct Trace: Snapshot {
   private var hasAppended = false
   private var isRefused = false
   private var isOnlyQueued = true
-  /// A TTL, or a length limit that drops messages, can remove the message before its delivery.
+  /// Whether a TTL, or a length limit that drops messages, can remove the message before its
+  /// delivery.
   private var canExpire = false
   private var canOverflow = false
   private var events: [(queue: String, event: Event)] = []
@@ -99,13 +100,13 @@ struct Trace: Snapshot {
   private(set) var isUnroutable = false
   private var isMandatory = false
   private var isReply = false
-  /// Exchanges that hold the message back.
+  /// The delayed exchanges that hold the message.
   private var delays: [String] = []
-  /// Messages and acknowledgments take effect only at `tx.commit`.
+  /// Whether publishes and acknowledgments are deferred until `tx.commit`.
   var isDeferred = false
   /// Why the first queue that kept a published message did not deliver it.
   var obstacle: String?
-  /// The end of the journal behind the command; 0 if it wrote nothing.
+  /// The journal's end LSN after the command, or 0 if it wrote nothing.
   private(set) var journalEnd: UInt64 = 0
 
   mutating func begin(_ message: Message, _ exchange: Exchange) {
@@ -153,7 +154,7 @@ struct Trace: Snapshot {
     alternates.append((name, exchange))
   }
 
-  /// Keeps the command. Its steps are formatted only when `\why` asks for them.
+  /// Records the command. Its steps are formatted only when `\why` runs.
   mutating func finish(_ words: [[UInt8]], _ wal: BrokerWAL) {
     typed = words
     journalEnd = wal.log?.endLSN ?? 0
@@ -161,7 +162,7 @@ struct Trace: Snapshot {
 
   var typed: [[UInt8]] = []
 
-  /// As it is shown.
+  /// The trace with its command and steps formatted for display.
   var told: Trace {
     var trace = self
     trace.command = typed.prefix(6).map { QuotedWord.text(of: Array($0.prefix(60))) }
@@ -271,7 +272,7 @@ struct Trace: Snapshot {
   }
 }
 
-/// What an error of the broker has closed: shown by `\why` behind it.
+/// The channel or connection closed by a broker error, shown by a subsequent `\why`.
 struct RefusalSnapshot: Snapshot {
   var message: String
   var scope: String?

@@ -34,7 +34,8 @@ extension ManagementAPI {
       plan = BindingPlan(source: "", destination: queue.name, routingKey: queue.name)
     }
 
-    /// Empty if there are no arguments. The hash function is Loupe's own.
+    /// A hash of the arguments, or empty if there are none. The hash function differs from
+    /// RabbitMQ's.
     var argumentsHash: String {
       var sorted = plan.arguments
       sorted.sortByName()

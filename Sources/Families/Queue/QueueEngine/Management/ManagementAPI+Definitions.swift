@@ -29,7 +29,7 @@ extension ManagementAPI {
 
   // MARK: - Definitions
 
-  /// The members of the definitions of one virtual host, whose entries do not name it.
+  /// The top-level JSON members in a single virtual host's export, whose entries omit `vhost`.
   private static let hostMembers = ["parameters", "policies", "queues", "exchanges", "bindings"]
 
   private static func entries(_ name: String, of file: JSON) -> [JSON] {

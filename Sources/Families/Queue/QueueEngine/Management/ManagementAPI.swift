@@ -6,14 +6,14 @@ import EngineAPI
 ///
 /// **Source:** the HTTP API reference and the responses of RabbitMQ 3.10.8.
 enum ManagementAPI {
-  /// Who may use a route. Every route also needs one of the management tags.
+  /// The access level that a route requires. Every route also requires one of the management tags.
   enum Access: Sendable {
     /// Users with permissions in the route's virtual host, if it has one. Monitors may read all.
     case member
     case policymaker, monitor, administrator
   }
 
-  /// A method and a path below `/api`, in which `:name` stands for a segment.
+  /// A method and a path below `/api`, in which `:name` is a placeholder for a segment.
   struct Route: Sendable {
     /// A `GET` returns JSON, to which the listing parameters apply.
     enum Action: Sendable {

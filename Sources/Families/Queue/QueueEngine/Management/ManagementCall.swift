@@ -30,7 +30,7 @@ struct ManagementCall {
 
   func host() throws(EngineError) -> VirtualHost { try found(broker.hosts[self["vhost"]]) }
 
-  /// The virtual host in which something is to be created.
+  /// The virtual host in which the request creates an object.
   func targetHost() throws(EngineError) -> VirtualHost {
     if let host = broker.hosts[self["vhost"]] { return host }
     throw EngineError("not_found", .reference, "vhost_not_found")
@@ -128,7 +128,7 @@ struct ManagementCall {
   }
 }
 
-/// What a user's tags allow in the management API.
+/// The management API privileges granted by a user's tags.
 extension User {
   var isAdministrator: Bool { tags.contains("administrator") }
   var isMonitor: Bool { isAdministrator || tags.contains("monitoring") }

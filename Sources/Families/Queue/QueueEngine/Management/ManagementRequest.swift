@@ -67,7 +67,7 @@ extension String {
 
 /// Percent-encoding of names, which may contain any bytes.
 enum URLText {
-  /// - Parameter isForm: whether `+` stands for a space.
+  /// - Parameter isForm: whether `+` decodes to a space.
   static func decoded(_ text: Substring, isForm: Bool) -> String {
     ShortString.text(of: PercentEncoding.decoded(ArraySlice(text.utf8), isForm: isForm))
   }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A response of the management API. It travels from the engine to the port as a record.
+/// A management API response, passed from the engine to the HTTP port as a record.
 package struct ManagementResponse {
   package let status: Int
   package private(set) var headers: [(name: String, value: String)] = []

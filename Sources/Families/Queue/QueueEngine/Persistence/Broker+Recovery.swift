@@ -1,15 +1,15 @@
 import EngineAPI
 import Storage
 
-/// Opening: the newest checkpoint, then the journal behind it.
+/// Recovery: loads the newest checkpoint, then replays the journal after it.
 ///
-/// What comes back is what RabbitMQ promises: durable queues and exchanges, and the persistent
-/// messages in them. What a consumer held is ready again, marked as redelivered. All connections
-/// are gone, and with them everything that was theirs.
+/// Recovery restores what RabbitMQ guarantees: durable queues and exchanges, and their persistent
+/// messages. Unacknowledged messages become ready again and are marked as redelivered. All
+/// connections and their state are lost.
 extension Broker {
   static let checkpointFormat = CheckpointFormat(name: "broker", magic: "LOUPEMQ1")
 
-  /// A broker as the disk holds it.
+  /// Recovers a broker from disk.
   static func opened(_ environment: Environment) throws(EngineError) -> (Broker, RecoverySnapshot) {
     let broker = Broker(environment, wal: BrokerWAL(environment.disk))
     var report = RecoverySnapshot()
@@ -52,7 +52,7 @@ extension Broker {
   }
 }
 
-/// Checkpoints: everything at one place of the journal, so that what is before it can go.
+/// Checkpoints: the durable state at one LSN, which allows the journal before it to be deleted.
 extension Broker {
   func writeCheckpoint() throws(StorageError) {
     var pages: [Page] = []
@@ -64,7 +64,7 @@ extension Broker {
     }
   }
 
-  /// - Returns: the pages that the checkpoint names.
+  /// - Returns: the pages that the checkpoint references.
   private func writeEverything(to file: inout CheckpointRecordWriter) throws(StorageError) -> [Page]
   {
     var writer = EntryWriter()
@@ -92,7 +92,8 @@ extension Broker {
     try file.add { $0 += writer.take() }
   }
 
-  /// What channels hold counts as ready and seen, which is what it will be after a crash.
+  /// Unacknowledged messages are written as ready and redelivered, which is their state after a
+  /// crash.
   private func write(
     _ queue: Queue, _ deliveries: [Delivery], _ writer: inout EntryWriter,
     _ file: inout CheckpointRecordWriter, _ pages: inout [Page]
@@ -129,7 +130,7 @@ extension Broker {
     }
   }
 
-  /// Everything that was defined, in an order in which it can be defined again.
+  /// All definitions in dependency order, so that they can be replayed.
   func definitions(ofDurableOnly isDurableOnly: Bool) -> [Definition] {
     var all: [Definition] = sortedHosts.map { .host($0) } + sortedUsers.map { .user($0) }
     for user in sortedUsers {

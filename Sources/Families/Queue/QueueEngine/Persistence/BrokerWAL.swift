@@ -8,37 +8,37 @@ import Storage
 ///
 /// Each command or expired timer becomes one record of ``EntryWriter``, so it is atomic in a crash.
 final class BrokerWAL {
-  /// What waits for the disk.
+  /// The operations that wait for an fsync.
   enum SyncPolicy: String, CaseIterable {
-    /// Confirms and commits; everything else within 200 ms.
+    /// Sync before confirms and commits; sync everything else within 200 ms.
     case confirm
-    /// The same, but once for all answers that leave the program together.
+    /// Like `confirm`, but with one sync for all replies that are sent together (group commit).
     case group
-    /// Every command that changes something durable.
+    /// Sync after every command that changes durable state.
     case always
   }
 
   static let prefix = "journal"
   static let policy = LogPolicy(syncIntervalMilliseconds: 200)
-  /// A command that does more than this is more than one record.
+  /// The record size limit. A command that logs more is split into several records.
   private static let recordSizeBytesMax = 64 << 20
 
   let pages: PageStore
   var log: WriteAheadLog?
   var syncPolicy = SyncPolicy.confirm
-  /// While the journal is read nothing is added to it.
+  /// True during replay, when nothing is appended to the journal.
   var isReplaying = true
-  /// In a cluster, is told of each definition that is logged.
+  /// In a cluster, called for each logged definition.
   var observer: ((Definition, _ isDeleted: Bool) -> Void)?
   private var writer = EntryWriter()
-  /// The running command's answer will say that it is on the disk.
+  /// Whether the running command's reply acknowledges durability.
   private var isAwaited = false
-  /// Confirms were answered that only the next write makes true.
+  /// Whether buffered confirms need a sync before they are sent.
   private(set) var owesSync = false
 
   init(_ disk: any Disk) { pages = PageStore(disk) }
 
-  /// Adds to the record of the running command.
+  /// Appends entries to the running command's record.
   @inline(__always)
   func write(_ write: (inout EntryWriter) -> Void) {
     if isReplaying { return }
@@ -46,7 +46,7 @@ final class BrokerWAL {
     write(&writer)
   }
 
-  /// What is defined is on the disk when the answer says so.
+  /// Logs a definition, and requires it to be durable before the reply.
   func define(_ definition: Definition) {
     write { $0.define(definition) }
     observer?(definition, false)
@@ -59,7 +59,7 @@ final class BrokerWAL {
     isAwaited = true
   }
 
-  /// The running command promises that what it did is on the disk.
+  /// Requires the running command's changes to be durable before its reply.
   func promise() { isAwaited = true }
 
   private func flush() {
@@ -67,7 +67,7 @@ final class BrokerWAL {
     writer.removeAll()
   }
 
-  /// Ends the record of a command.
+  /// Finishes the running command's record, and syncs as the policy requires.
   func commit(at now: Int64) throws(StorageError) {
     let isAwaited = isAwaited
     self.isAwaited = false
@@ -83,7 +83,7 @@ final class BrokerWAL {
     try log.writeIfBufferIsFull()
   }
 
-  /// Before answers leave the program.
+  /// Writes the log buffer, and performs any pending group sync. Called before replies are sent.
   func settle() throws(StorageError) {
     guard owesSync else {
       try log?.write()

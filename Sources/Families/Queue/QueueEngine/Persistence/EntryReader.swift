@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Does again what ``EntryWriter`` wrote down.
+/// Replays the entries written by ``EntryWriter``.
 struct EntryReader {
   private let broker: Broker
   private var lastMessage: Message?

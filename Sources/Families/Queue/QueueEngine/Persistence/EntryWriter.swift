@@ -1,26 +1,26 @@
 import EngineAPI
 
-/// What happened, as bytes: the records of the journal, and the bodies of checkpoints.
+/// Encodes journal records and checkpoint bodies.
 ///
-/// A record is a list of entries, each a byte for its kind and then its fields:
+/// A record is a list of entries, each a kind byte followed by its fields:
 ///
-/// | kind | | fields |
+/// | kind | meaning | fields |
 /// | --- | --- | --- |
-/// | 1 | a message, for the entries behind it | exchange, routing key, other keys, properties, body |
-/// | 2 | … came into a queue | queue, level, sequence, expiry, deliveries |
-/// | 3 | a message left a queue | queue, level, sequence |
-/// | 4 | … was handed out | queue, level, sequence |
-/// | 5 | a queue was emptied but for some | queue, list of level and sequence |
-/// | 6, 7 | something was defined, or removed | its kind, JSON as in `definitions.json` |
-/// | 8 | … is held back by an exchange | number, time, virtual host, exchange |
-/// | 9 | … was let go | number |
+/// | 1 | a message, referred to by later entries | exchange, routing key, other keys, properties, body |
+/// | 2 | message enqueued | queue, level, sequence, expiry, deliveries |
+/// | 3 | message removed | queue, level, sequence |
+/// | 4 | message delivered | queue, level, sequence |
+/// | 5 | queue purged, except for the listed messages | queue, list of level and sequence |
+/// | 6, 7 | definition added, or removed | its kind, JSON as in `definitions.json` |
+/// | 8 | message delayed by an exchange | number, time, virtual host, exchange |
+/// | 9 | delayed message released | number |
 /// | 10 | a page of a queue (in checkpoints) | queue, level, see ``PageStore`` |
-/// | 11 | how far numbers are used (in checkpoints) | queue, last sequence |
-/// | 12 | … was appended to a stream | queue, time |
+/// | 11 | sequence counter (in checkpoints) | queue, last sequence |
+/// | 12 | message appended to a stream | queue, time |
 /// | 13, 14 | a stream started a segment, or deleted its oldest one | queue |
 /// | 15 | a whole stream (in checkpoints) | queue, see ``StreamLog/encode(to:)`` |
 struct EntryWriter {
-  /// Kinds of entries.
+  /// The entry type tag.
   enum Kind: UInt8 {
     case message = 1
     case place, remove, handOut, purge, define, drop, delay, release, page, counter
@@ -36,7 +36,7 @@ struct EntryWriter {
     lastMessage = nil
   }
 
-  /// Hands out what has been written so far; the record goes on.
+  /// Returns and clears the bytes written so far, without ending the record.
   mutating func take() -> [UInt8] {
     defer { bytes.removeAll(keepingCapacity: true) }
     return bytes
@@ -104,7 +104,7 @@ struct EntryWriter {
     bytes.append(number: number)
   }
 
-  /// - Parameter lastSequence: of the queue: no number is given out twice.
+  /// Logs a queue's last sequence number, so that none is reused after recovery.
   mutating func counter(_ queue: Queue, lastSequence: UInt64) {
     begin(.counter, queue, 0, lastSequence)
   }
@@ -133,7 +133,7 @@ struct EntryWriter {
 }
 
 extension [UInt8] {
-  /// A page without its file. Only the messages that survive a restart are counted.
+  /// Encodes a page without its file number. Only the messages that survive a restart are counted.
   mutating func append(extentOf page: Page) {
     for number in [page.offset, page.sizeBytes, page.persistentCount, page.persistentSizeBytes] {
       append(number: number)

@@ -1,41 +1,42 @@
 import EngineAPI
 import Storage
 
-/// Some messages of a long queue, on the disk.
+/// A batch of messages that a long queue has paged out to disk.
 struct Page: Equatable, Sendable {
   var file: UInt64
   var offset: Int
   var sizeBytes: Int
   var count: Int
-  /// Of all bodies together.
+  /// The total size of the message bodies.
   var bodySizeBytes: Int
-  /// What is left after a restart.
+  /// The number of messages that survive a restart.
   var persistentCount: Int
   var persistentSizeBytes: Int
-  /// A restart has come since: what was not persistent does not count.
+  /// Whether the page predates a restart, so that its non-persistent messages are skipped.
   var isFiltered = false
 }
 
-/// Files with the pages of long queues.
+/// Manages the files that store the pages of long queues.
 ///
-/// Pages are written one behind the other to `pages-<number>`, and a file goes when none of its
-/// pages is needed. What a checkpoint names must stay until the next one, as recovery begins there.
-/// What was written since the last checkpoint is in the journal too, so nothing is synced before.
+/// Pages are appended to `pages-<number>`, and a file is deleted once none of its pages is needed.
+/// Pages referenced by a checkpoint are kept until the next one, because recovery starts from it.
+/// Pages written since the last checkpoint are also in the journal, so they are not synced until
+/// the next one.
 ///
 /// | offset | size | field |
 /// | --- | --- | --- |
-/// | 0 | 4 | CRC32C of what follows |
+/// | 0 | 4 | CRC32C of the remaining bytes |
 /// | 4 | 1 | format, 1 |
 /// | 5 | … | a count, then each message: sequence, expiry, deliveries, and the message as in the journal |
 final class PageStore {
   private static let prefix = "pages-"
   private static let format: UInt8 = 1
-  /// A file that is larger is left, and another begun.
+  /// The file size at which a new page file is started.
   private static let fileSizeBytesMax = 64 << 20
 
   private struct File {
     var liveCount = 0
-    /// The newest checkpoint names pages of it.
+    /// Whether the newest checkpoint references pages in this file.
     var isNamed = false
   }
 
@@ -56,24 +57,24 @@ final class PageStore {
     }
   }
 
-  /// Before recovery: what lies there is not written to any more.
+  /// Called before recovery. Existing files are never appended to again.
   func open() throws(StorageError) { lastNumber = try numbers().max() ?? 0 }
 
-  /// A checkpoint names a page.
+  /// Registers a page referenced by the checkpoint being loaded.
   func adopt(_ page: Page) { files[page.file, default: File(isNamed: true)].liveCount += 1 }
 
-  /// After recovery: removes the files that the checkpoint does not name.
+  /// Removes the files that the checkpoint does not reference. Called after recovery.
   func removeStrays() throws(StorageError) {
     for number in try numbers() where files[number] == nil { remove(number) }
   }
 
-  /// What can't be removed now is found by the next opening.
+  /// Deletes a page file. Errors are ignored, because the next recovery removes stray files.
   private func remove(_ number: UInt64) {
     files[number] = nil
     do throws(DiskError) { try disk.remove(Self.name(number)) } catch {}
   }
 
-  /// - Parameter keepsAll: messages that are not persistent survive a restart, too.
+  /// - Parameter keepsAll: whether non-persistent messages also survive a restart.
   func write(_ entries: [QueuedMessage], keepsAll: Bool) throws(StorageError) -> Page {
     var body: [UInt8] = [Self.format]
     body.append(list: entries) { bytes, entry in
@@ -100,7 +101,7 @@ final class PageStore {
     if let current, current.sizeBytes < Self.fileSizeBytesMax {
       return (current.number, current.file, current.sizeBytes)
     }
-    // The next checkpoint may name pages of this file, and syncs only the current one.
+    // The next checkpoint may reference pages of this file, but syncs only the current file.
     try sync()
     let old = current?.number
     lastNumber += 1
@@ -112,7 +113,7 @@ final class PageStore {
     return (lastNumber, file, 0)
   }
 
-  /// - Parameter countMax: only this many messages are decoded.
+  /// - Parameter countMax: the maximum number of messages to decode.
   func read(_ page: Page, countMax: Int = .max) throws(StorageError) -> [QueuedMessage] {
     let name = Self.name(page.file)
     let bytes = try onDisk { () throws(DiskError) in
@@ -154,10 +155,10 @@ final class PageStore {
     return entries
   }
 
-  /// How many pages are in use, in all files together.
+  /// The number of pages in use across all files.
   var livePageCount: Int { files.values.reduce(0) { $0 + $1.liveCount } }
 
-  /// A page is needed no more.
+  /// Releases a page that is no longer needed.
   func release(_ page: Page) {
     files[page.file]?.liveCount -= 1
     removeIfIdle(page.file)
@@ -169,7 +170,8 @@ final class PageStore {
     remove(number)
   }
 
-  /// Before a checkpoint: what it names must be there after a power cut.
+  /// Syncs the current page file, so that the pages a new checkpoint references survive a power
+  /// failure.
   func sync() throws(StorageError) {
     guard let current else { return }
     try onDisk { () throws(DiskError) in
@@ -178,7 +180,7 @@ final class PageStore {
     }
   }
 
-  /// A checkpoint has taken the place of the one before.
+  /// Records the files that a new checkpoint references, and deletes those no longer needed.
   func noteCheckpoint(naming pages: [Page]) {
     let named = Set(pages.map(\.file))
     for number in files.keys.sorted() {

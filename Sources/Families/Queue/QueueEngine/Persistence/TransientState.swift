@@ -1,22 +1,24 @@
 import EngineAPI
 import Storage
 
-/// What a broker knows and no disk holds: connections, transient queues and messages, what
-/// consumers hold, whose turn it is.
+/// The broker state that is not on disk: connections, transient queues and messages, unacknowledged
+/// deliveries, and the consumer rotation.
 ///
-/// A restart forgets all that, as RabbitMQ does. A copy of a running broker must not: so an image
-/// of the disk goes with one command that brings it back. What it holds is written by
-/// ``TransientStateWriter`` and read by ``TransientStateReader``, in the same order.
+/// A restart loses this state, as in RabbitMQ, but a copy of a running broker must keep it. A disk
+/// image is therefore paired with one command that restores it. ``TransientStateWriter`` and
+/// ``TransientStateReader`` must process the fields in the same order.
 enum TransientState {
-  /// Not for people: what it takes comes from ``statements(for:)`` alone.
+  /// An internal command whose argument is generated only by ``statements(for:)``.
   static let command = "broker.resume"
-  /// With more in memory than this there are no images: each would cost as much.
+  /// The limit on transient data above which no image is taken, because each image would copy all
+  /// of it.
   private static let transientSizeBytesMax = 4 << 20
   private static let unackedCountMax = 100_000
 
-  /// Nil if there is too much.
+  /// The statements that restore the transient state, or nil if it is too large.
   static func statements(for broker: Broker) -> [String]? {
-    // While there is no image, the host asks after every statement, so refusing must be cheap.
+    // While there is no image, the host calls this after every statement, so the checks must be
+    // cheap.
     guard broker.transientSizeBytes <= transientSizeBytesMax,
       broker.unackedCount <= unackedCountMax,
       broker.queuesByNumber[broker.pagedQueueNumber].map(hasTransientPages) != true
@@ -57,7 +59,7 @@ enum TransientState {
   }
 }
 
-/// Writes what ``TransientStateReader`` reads.
+/// Serializes the state that ``TransientStateReader`` restores.
 struct TransientStateWriter {
   private let broker: Broker
   private(set) var bytes: [UInt8] = []

@@ -1,16 +1,16 @@
 import EngineAPI
 import Storage
 
-/// Brings a freshly opened broker to where another one stood when the image was taken.
+/// Restores a freshly opened broker to the state that another had when its image was taken.
 struct TransientStateReader {
   private let broker: Broker
-  /// Queues that are gone and still named by what channels hold.
+  /// A placeholder for deleted queues that unacknowledged deliveries still refer to.
   private let lostQueue: Queue
-  /// How queues differ from what the disk says; done when everything is read.
+  /// A difference between a queue and its on-disk state, applied after everything is read.
   private enum Change {
-    /// Only memory held it.
+    /// A ready message that existed only in memory.
     case insert(QueuedMessage, level: Int, Queue)
-    /// The disk calls it ready, and it is in somebody's hands.
+    /// A message that was recovered as ready, but is actually unacknowledged.
     case remove(QueuedMessage, Queue)
   }
 

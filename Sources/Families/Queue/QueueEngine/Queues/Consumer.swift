@@ -1,28 +1,27 @@
-/// Somebody who is handed messages of a queue as they come.
+/// A subscription to a queue, to which messages are pushed.
 final class Consumer {
   let tag: String
   unowned let channel: Channel
   unowned let queue: Queue
-  /// Messages count as settled when they are sent.
+  /// Whether messages count as acknowledged when they are sent (`no_ack`).
   let isAutomatic: Bool
   let isExclusive: Bool
-  /// Larger goes first.
+  /// The consumer priority. Higher values receive messages first.
   let priority: Int
-  /// How many messages it may hold; 0 for any number.
+  /// The maximum number of unacknowledged messages, or 0 for no limit.
   let prefetchCount: Int
   let arguments: FieldTable
-  /// It is shown only what a message has to say; see ``Broker/brief(_:)``.
+  /// Whether deliveries omit default-valued fields; see ``Broker/brief(_:)``.
   let isBrief: Bool
-  /// How many more it may be given now.
+  /// The number of additional messages that it may receive now.
   var credit: Int
-  /// Messages handed out and not settled.
+  /// The number of delivered but unacknowledged messages.
   var unackedCount = 0
-  /// It had as much as it may when its turn came; counts who had to stand aside first. 0 if its
-  /// turn comes.
+  /// The order in which it was blocked relative to other consumers, or 0 if it is not blocked.
   var blockNumber: UInt64 = 0
   /// In a stream, the offset of its next message.
   var streamOffset: UInt64 = 0
-  /// Messages that were read from the stream for it, with the next one last.
+  /// Messages read ahead from the stream, in reverse order.
   var readAhead: [QueuedMessage] = []
   /// Its neighbors in the queue's ``ConsumerRing``; nil while it is not in the ring.
   unowned var next: Consumer?

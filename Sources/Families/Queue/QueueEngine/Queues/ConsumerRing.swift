@@ -1,16 +1,16 @@
 import Core
 
-/// Consumers in the order in which they get messages: by priority, then in turn.
+/// Consumers in delivery order: by priority, then round-robin.
 ///
-/// The consumers of one priority form a circular doubly linked list, so taking turns allocates
-/// nothing. The links are unowned; ``Queue/subscribers`` owns every consumer in the ring.
+/// The consumers of one priority form a circular doubly linked list, so rotating them does not
+/// allocate. The links are unowned; ``Queue/subscribers`` owns every consumer in the ring.
 struct ConsumerRing {
   /// The first consumer of each priority, the highest priority first.
   private var heads: [Consumer] = []
 
   var first: Consumer? { heads.first }
 
-  /// Removes the consumer whose turn it is.
+  /// Removes and returns the next consumer in the rotation.
   mutating func popFirst() -> Consumer? {
     guard let consumer = heads.first else { return nil }
     remove(consumer)

@@ -1,6 +1,6 @@
 import Core
 
-/// A ring of elements that grows at both ends.
+/// A double-ended queue backed by a growable ring buffer.
 ///
 /// Inserting or removing an element moves the elements between it and the nearer end.
 struct Deque<Element> {
@@ -14,7 +14,7 @@ struct Deque<Element> {
 
   var last: Element? { count == 0 ? nil : ring[slot(count - 1)] }
 
-  /// An element by its distance from the front.
+  /// The element at `index` from the front, or nil if it is out of bounds.
   subscript(index: Int) -> Element? {
     get { index < count ? ring[slot(index)] : nil }
     set { if index < count { ring[slot(index)] = newValue } }
@@ -78,15 +78,15 @@ struct Deque<Element> {
 
   init(_ elements: [Element]) { for element in elements { append(element) } }
 
-  /// From the front.
+  /// All elements, front to back.
   var elements: [Element] { (0..<count).compactMap { ring[slot($0)] } }
 
-  /// The first elements.
+  /// Up to `countMax` elements from the front.
   func prefix(_ countMax: Int) -> [Element] {
     (0..<min(count, countMax)).compactMap { ring[slot($0)] }
   }
 
-  /// The first index whose element is not before a place, in a ring that is sorted so.
+  /// The first index at which `isBefore` is false. The deque must be partitioned by it.
   func partition(where isBefore: (Element) -> Bool) -> Int {
     (0..<count).partitionPoint { ring[slot($0)].map(isBefore) ?? false }
   }

@@ -1,28 +1,29 @@
 import Storage
 
-/// Messages in the order of their sequence numbers. The middle of a long list is on the disk.
+/// Messages in sequence order. The middle of a long list is paged out to disk.
 ///
 ///     front ───► pages ───► back
 ///     memory     disk       memory
 ///     1 2 3      4 … 8000   8001 8002
 ///
-/// What is taken comes from the front; when that is empty, the next page takes its place. What
-/// comes back finds its old place in the front, as everything behind it has larger numbers.
+/// Messages are dequeued from the front, which is refilled from the next page when it is empty. A
+/// requeued message is reinserted in the front, because all later messages have higher sequence
+/// numbers.
 ///
-/// **Source:** RabbitMQ's rabbit_variable_queue, whose q1 to q4 and delta these are.
+/// **Source:** RabbitMQ's rabbit_variable_queue; these parts correspond to its q1 to q4 and delta.
 struct MessageList {
-  /// How much stays in memory.
+  /// The memory thresholds for paging.
   struct Limits: Sendable {
-    /// Messages of one list in memory before pages are written.
+    /// The number of in-memory messages per list above which pages are written.
     var countMax = 65_536
     var sizeBytesMax = 32 << 20
-    /// Messages of a page.
+    /// The maximum number of messages per page.
     var pageCountMax = 4096
-    /// Every message survives a restart, persistent or not, as in a quorum queue.
+    /// Whether every message survives a restart, persistent or not, as in a quorum queue.
     var keepsAll = false
 
     static let standard = Limits()
-    /// Pages come early: what `x-queue-mode=lazy` asks for.
+    /// Lower thresholds for `x-queue-mode=lazy`.
     static let lazy = Limits(countMax: 4096, sizeBytesMax: 1 << 20, pageCountMax: 4096)
   }
 
@@ -37,7 +38,7 @@ struct MessageList {
 
   var countInMemory: Int { front.count + back.count }
 
-  /// Adds a message behind all others.
+  /// Appends a message at the tail.
   mutating func append(_ entry: QueuedMessage) {
     count += 1
     sizeBytes += entry.sizeBytes
@@ -45,14 +46,14 @@ struct MessageList {
     back.append(entry)
   }
 
-  /// Whether pages are to be written.
+  /// Whether the list exceeds its memory limits and should be paged out.
   @inline(__always)
   func isLong(_ limits: Limits) -> Bool {
     (countInMemory >= limits.countMax || sizeBytesInMemory >= limits.sizeBytesMax)
       && (back.count >= limits.pageCountMax || sizeBytesInMemory >= 2 * limits.sizeBytesMax)
   }
 
-  /// Writes what came last to pages. If the disk refuses, the messages stay in memory.
+  /// Pages out the newest messages. If a write fails, they stay in memory.
   mutating func writePages(_ limits: Limits, to store: PageStore) throws(StorageError) {
     while back.count >= limits.pageCountMax || back.count > 0 && isLong(limits) {
       try writePage(limits, to: store)
@@ -70,7 +71,7 @@ struct MessageList {
     pages.append(page)
   }
 
-  /// The message that is next.
+  /// The next message to deliver, loading a page if necessary.
   mutating func first(_ store: PageStore) throws(StorageError) -> QueuedMessage? {
     if front.isEmpty { try refill(store) }
     return front.first
@@ -101,7 +102,7 @@ struct MessageList {
     sizeBytesInMemory += page.bodySizeBytes
   }
 
-  /// Puts a message back to where it was.
+  /// Reinserts a requeued message at its original position.
   mutating func putBack(_ entry: QueuedMessage) {
     count += 1
     sizeBytes += entry.sizeBytes
@@ -110,8 +111,8 @@ struct MessageList {
     front.insert(entry, at: front.partition { $0.sequence < entry.sequence })
   }
 
-  /// Takes out a message that need not be the first: what recovery does.
-  /// - Returns: nil if it is not there.
+  /// Removes a message by sequence number, during recovery.
+  /// - Returns: nil if the message is not in the list.
   mutating func remove(_ sequence: UInt64, _ store: PageStore) throws(StorageError)
     -> QueuedMessage?
   {
@@ -122,13 +123,14 @@ struct MessageList {
     return entry
   }
 
-  /// A message was handed out before the power failed: it may have been seen.
+  /// Increments a message's delivery count during recovery, because it may have been delivered
+  /// before the crash.
   mutating func noteDelivery(of sequence: UInt64, _ store: PageStore) throws(StorageError) {
     guard let index = try index(of: sequence, store) else { return }
     front[index]?.deliveryCount += 1
   }
 
-  /// Puts a message where its number belongs, wherever that is.
+  /// Inserts a message in sequence order, loading pages if necessary.
   mutating func insert(_ entry: QueuedMessage, _ store: PageStore) throws(StorageError) {
     try reach(entry.sequence, store)
     putBack(entry)
@@ -141,7 +143,7 @@ struct MessageList {
     return front[index]?.sequence == sequence ? index : nil
   }
 
-  /// Brings everything up to a number into the front.
+  /// Loads all messages up to `sequence` into the front.
   private mutating func reach(_ sequence: UInt64, _ store: PageStore) throws(StorageError) {
     if front.isEmpty { try refill(store) }
     while let last = front.last, last.sequence < sequence {
@@ -159,7 +161,7 @@ struct MessageList {
     }
   }
 
-  /// Takes up a page that a checkpoint names.
+  /// Appends a page referenced by a checkpoint.
   mutating func append(_ page: Page, _ limits: Limits, _ store: PageStore) throws(StorageError) {
     if pages.isEmpty, front.isEmpty { swap(&front, &back) }
     // Messages that were loaded before the page must stay before it.
@@ -169,27 +171,27 @@ struct MessageList {
     pages.append(page)
   }
 
-  /// Lets go of everything.
+  /// Removes all messages and releases their pages.
   mutating func removeAll(_ store: PageStore) {
     for page in pages.elements { store.release(page) }
     self = MessageList()
   }
 
-  /// The messages in memory: before the pages, and behind them.
+  /// The in-memory messages before and after the pages.
   var inMemory: (front: [QueuedMessage], back: [QueuedMessage]) { (front.elements, back.elements) }
 
-  /// Some messages that follow each other.
+  /// A run of consecutive messages, in memory or in a page.
   enum Part {
     case memory([QueuedMessage])
     case page(Page)
   }
 
-  /// All messages in order, without reading any page.
+  /// All messages in order, as runs. No page is read.
   var parts: [Part] {
     [.memory(front.elements)] + pages.elements.map { .page($0) } + [.memory(back.elements)]
   }
 
-  /// A view does not read a larger page.
+  /// The size of the largest page that a view will read.
   private static let previewPageSizeBytesMax = 1 << 20
 
   /// The first messages, for a view. It changes nothing and reads at most one small page, so it may
@@ -203,7 +205,7 @@ struct MessageList {
     return found + (try store.read(page, countMax: countMax - found.count))
   }
 
-  /// The first messages, without taking them.
+  /// The first messages, without removing them.
   mutating func prefix(_ countMax: Int, _ store: PageStore) throws(StorageError)
     -> [QueuedMessage]
   {

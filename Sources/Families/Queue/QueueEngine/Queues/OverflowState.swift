@@ -7,8 +7,8 @@
 /// **Source:** RabbitMQ 3.10, rabbit_fifo, `evaluate_limit` and `register_enqueuer`.
 struct OverflowState: Equatable {
   var isBlocking = false
-  /// How often the queue was found over its limit. A channel remembers the value at its first
-  /// publish, and is blocked once the value has grown.
+  /// The number of times the queue was found over its limit. A channel records the value at its
+  /// first publish, and is blocked once the value has grown.
   var mark = 0
 }
 

@@ -1,26 +1,26 @@
-/// A queue: messages in order, and the consumers that they are handed to.
+/// A queue: its messages in order, and the consumers that they are delivered to.
 ///
-///     publish ─► ready ─► handed to a consumer ─► acknowledged
+///     publish ─► ready ─► delivered to consumer ─► acknowledged
 ///                  ▲              │ │
-///                  └── comes back ┘ └─► rejected ─► dead letter exchange
+///                  └─── requeued ─┘ └─► rejected ─► dead letter exchange
 ///
 /// Invariants:
-/// 1. While messages are ready, no consumer that could take one is in ``consumers``.
-/// 2. Sequence numbers never fall, and no two messages of a queue share one.
+/// 1. While messages are ready, ``consumers`` has no consumer that could receive one.
+/// 2. Sequence numbers are increasing and unique within a queue.
 final class Queue {
-  /// How messages are kept, and in which order they come back.
+  /// The queue type, which determines storage and requeue order.
   enum Kind: String, Sendable {
     case classic, quorum, stream
   }
 
-  /// Never used twice: what the journal calls the queue.
+  /// The queue's ID in the journal. It is never reused.
   let number: UInt64
   let name: String
   unowned let host: VirtualHost
   let kind: Kind
   let isDurable: Bool
   let isAutoDelete: Bool
-  /// The connection that declared it for itself alone.
+  /// The connection that owns an exclusive queue.
   weak var owner: Connection?
   let isExclusive: Bool
   let arguments: FieldTable
@@ -29,42 +29,43 @@ final class Queue {
   var policy: String?
   var operatorPolicy: String?
 
-  /// By priority, the lowest first. A queue without `x-max-priority` has one.
+  /// One message list per priority, lowest first. Without `x-max-priority` there is only one.
   var levels: [MessageList]
-  /// Of a quorum queue: what came back, which goes before all others.
+  /// A quorum queue's requeued messages, which are delivered before all others.
   var returned = ReturnedMessages()
   /// The messages of a stream, whose ``levels`` stay empty; nil for the other kinds.
   let stream: StreamLog?
-  /// Of a quorum queue that rejects publishes.
+  /// The overflow state of a quorum queue with `reject-publish`.
   var overflow = OverflowState()
   private(set) var nextSequence: UInt64 = 1
 
-  /// Consumers that can be handed a message, as far as is known.
+  /// The unblocked consumers, in delivery order.
   var consumers = ConsumerRing()
-  /// All that there are, in the order in which they came.
+  /// All consumers, in subscription order.
   var subscribers = OrderedObjects<Consumer>()
   var hasHadConsumers = false
-  /// The one that gets everything, where there is to be one.
+  /// The current consumer under `x-single-active-consumer`.
   var activeConsumer: Consumer?
   var exclusiveConsumer: Consumer?
 
   var consumerCount: Int { subscribers.count }
 
-  /// Bindings that lead here.
+  /// The bindings whose destination is this queue.
   var sources = OrderedObjects<Binding>()
-  /// Delivered and not acknowledged. A stream does not count these, because it keeps them anyway.
+  /// The number of unacknowledged messages. A stream does not count them, because it retains them
+  /// anyway.
   private(set) var unackedCount = 0
   private(set) var unackedSizeBytes = 0
-  /// Messages that only memory holds, in bytes.
+  /// The size of the messages that exist only in memory.
   var transientSizeBytes = 0
-  /// When it was last used, in milliseconds since 1970.
+  /// The time of the last use, in milliseconds since the Unix epoch.
   var lastUse: Int64
-  /// When the timer of the first message goes off; ``QueuedMessage/never`` if none is set.
+  /// The due time of the head message's expiry timer, or ``QueuedMessage/never`` if none is set.
   var expiryTimer = QueuedMessage.never
   var hasIdleTimer = false
-  /// The newest routing that found it, so that none has it twice.
+  /// The last routing pass that selected this queue, to avoid duplicates.
   var routingMark = 0
-  /// It has been deleted; who still holds it must not use it.
+  /// Whether the queue has been deleted. Remaining references must not use it.
   var isGone = false
   var traffic = Traffic()
   /// Nil unless the broker is a node of a cluster.
@@ -124,10 +125,10 @@ final class Queue {
     return nextSequence
   }
 
-  /// Numbers up to one have been given out.
+  /// Marks all sequence numbers up to `sequence` as used.
   func skipSequences(to sequence: UInt64) { nextSequence = max(nextSequence, sequence + 1) }
 
-  /// Where a message belongs by its priority.
+  /// The index in ``levels`` for a message's priority.
   func level(of message: Message) -> Int {
     levels.count == 1 ? 0 : min(max(0, message.properties.priority), levels.count - 1)
   }
@@ -139,7 +140,7 @@ final class Queue {
   }
 }
 
-/// What is asked for when a queue is declared.
+/// The parameters of `queue.declare`.
 struct QueuePlan {
   var name: String
   var kind = Queue.Kind.classic

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// The arguments that a queue may be declared with, and what is wrong with them.
+/// The arguments of `queue.declare`, and their validation.
 ///
-/// **Source:** RabbitMQ 3.10, rabbit_amqqueue, declare_args; messages are in its words.
+/// **Source:** RabbitMQ 3.10, rabbit_amqqueue, declare_args, including its error messages.
 enum QueueArguments {
-  /// In the order in which they are compared.
+  /// The arguments of a classic queue, in the order that equivalence checks compare them.
   static let classic = [
     "x-expires", "x-message-ttl", "x-dead-letter-exchange", "x-dead-letter-routing-key",
     "x-max-length", "x-max-length-bytes", "x-max-priority", "x-overflow", "x-queue-mode",
@@ -21,7 +21,7 @@ enum QueueArguments {
     "x-initial-cluster-size", "x-queue-leader-locator",
   ]
   private static let segmentSizeBytesMax: Int64 = 3_000_000_000
-  /// A duration of more than ten years is taken for a mistake.
+  /// The maximum duration: ten years, in milliseconds.
   private static let durationMax: Int64 = 315_360_000_000
 
   static func names(for kind: Queue.Kind) -> [String] {
@@ -32,8 +32,8 @@ enum QueueArguments {
     }
   }
 
-  /// What kind of queue is asked for.
-  /// - Throws: 406 for an unknown one.
+  /// The queue type requested by `x-queue-type`.
+  /// - Throws: 406 for an unknown type.
   static func kind(_ arguments: FieldTable, _ resource: String) throws(EngineError) -> Queue.Kind {
     guard let type = arguments[field: "x-queue-type"] else { return .classic }
     guard let name = type.string else {
@@ -106,7 +106,7 @@ enum QueueArguments {
     }
   }
 
-  /// The error for an argument of another queue type.
+  /// The error for an argument that belongs to another queue type.
   private static func foreign(_ name: String, _ resource: String, _ kind: Queue.Kind) -> EngineError
   {
     .precondition(
@@ -175,11 +175,11 @@ enum QueueArguments {
   }
 }
 
-/// What is declared again must be as it was declared first.
+/// Checks that a redeclaration matches the original declaration.
 ///
 /// **Source:** RabbitMQ 3.10, rabbit_misc, assert_args_equivalence.
 enum Equivalence {
-  /// - Throws: 406.
+  /// - Throws: 406 (PRECONDITION_FAILED) if the values differ.
   static func check(
     _ name: String, _ resource: String, was: some Equatable, _ asked: some Equatable
   )

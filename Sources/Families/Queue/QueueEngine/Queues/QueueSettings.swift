@@ -1,22 +1,22 @@
-/// What a queue does with its messages: its arguments and the policies that match it, together.
+/// A queue's effective settings, combined from its arguments and its policies.
 struct QueueSettings: Equatable, Sendable {
-  /// What happens where the queue is full.
+  /// The overflow behavior when the queue reaches its length limit.
   enum Overflow: String, Sendable {
     case dropHead = "drop-head"
     case rejectPublish = "reject-publish"
     case rejectPublishDeadLetter = "reject-publish-dlx"
   }
 
-  /// Milliseconds; nil for no end.
+  /// The message TTL in milliseconds, or nil for none.
   var messageLifetime: Int64?
-  /// Milliseconds without use after which the queue itself goes.
+  /// The queue TTL (`x-expires`): the idle time in milliseconds after which the queue is deleted.
   var idleLifetime: Int64?
   var deadLetterExchange: String?
   var deadLetterKey: String?
   var countMax: Int?
   var sizeBytesMax: Int?
   var overflow = Overflow.dropHead
-  /// How often a message of a quorum queue may come back.
+  /// The maximum number of redeliveries of a message in a quorum queue.
   var deliveryLimit: Int?
   var isLazy = false
   /// How long a stream retains a full segment.
@@ -25,9 +25,9 @@ struct QueueSettings: Equatable, Sendable {
 
   var hasBound: Bool { countMax != nil || sizeBytesMax != nil }
 
-  /// A name in the arguments has `x-` in front. Of two numbers the lower holds; of two words that
-  /// of the arguments, but for quorum queues, where a policy comes first. For a stream, a policy
-  /// always comes first.
+  /// Argument names are policy keys with an `x-` prefix. If both set a number, the lower wins. If
+  /// both set a string, the argument wins, except that the policy can take precedence in a quorum
+  /// queue. For a stream, the policy always wins.
   init(arguments: FieldTable, policy: PolicyValues, kind: Queue.Kind) {
     let isQuorum = kind == .quorum
     func least(_ name: String) -> Int64? {

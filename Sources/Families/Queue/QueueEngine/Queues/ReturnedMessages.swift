@@ -1,4 +1,4 @@
-/// The messages that came back to a quorum queue, in the order of their return.
+/// The messages requeued to a quorum queue, in requeue order.
 struct ReturnedMessages {
   private var entries = Deque<QueuedMessage>()
   private(set) var sizeBytes = 0

@@ -1,25 +1,26 @@
 import Containers
 
-/// What is to happen later, the next first.
+/// A priority queue of timers, earliest first.
 ///
-/// A binary heap. What was set and means nothing any more stays in it: whoever handles a timer
-/// looks whether it still holds.
+/// A binary heap. Timers are never canceled, so a handler must check whether its timer is still
+/// relevant.
 struct TimerQueue {
-  /// What falls due. Things are named by numbers and names, as they may be gone by then.
+  /// A timer's action. Objects are referenced by number or name, because they may be deleted before
+  /// it fires.
   enum Duty {
-    /// The first message of a queue may be dead.
+    /// Checks whether a queue's head message has expired.
     case messages(queue: UInt64)
-    /// A queue may have been idle for too long.
+    /// Checks whether a queue has exceeded its idle time (`x-expires`).
     case idleness(queue: UInt64)
-    /// A message has waited in its exchange.
+    /// Releases a message from a delayed exchange.
     case delay(number: UInt64)
-    /// A channel may hold a message for too long.
+    /// Checks whether a channel has exceeded the consumer timeout.
     case acknowledgement(session: String)
   }
 
   private struct Timer {
     var due: Int64
-    /// Tells apart what is due at one time: what was set first goes first.
+    /// The insertion order, which breaks ties between equal due times.
     var order: UInt64
     var duty: Duty
   }
@@ -31,7 +32,7 @@ struct TimerQueue {
   private var heap = BinaryHeap(EarliestFirst())
   private var lastOrder: UInt64 = 0
 
-  /// In milliseconds since 1970; nil if there is nothing to come.
+  /// The earliest due time in milliseconds since the Unix epoch, or nil if there are no timers.
   var nextDue: Int64? { heap.first?.due }
 
   mutating func add(_ duty: Duty, due: Int64) {
@@ -39,7 +40,7 @@ struct TimerQueue {
     heap.insert(Timer(due: due, order: lastOrder, duty: duty))
   }
 
-  /// All timers, the next first.
+  /// All timers, earliest first.
   var all: [(due: Int64, duty: Duty)] {
     heap.elements.sorted(by: heap.order.precedes).map { ($0.due, $0.duty) }
   }

@@ -1,19 +1,19 @@
 import Core
 
-/// How many messages came and went, in all and in the last minute.
+/// A queue's message counters: totals, and counts over the last minute.
 struct Traffic: Equatable, Sendable {
-  /// What can happen to a message in a queue.
+  /// The counted message events.
   enum Event: Int, CaseIterable, Sendable {
     case published, delivered, acknowledged, redelivered, deadLettered, expired
   }
 
-  /// A stretch of time that is counted by itself.
+  /// The length of one time slot.
   static let slotMilliseconds: Int64 = 5000
   static let slotCount = 12
 
   private var totals = [Int](repeating: 0, count: Event.allCases.count)
   private var slots = [Int32](repeating: 0, count: Event.allCases.count * slotCount)
-  /// The newest slot, counted from 1970.
+  /// The index of the newest slot, counted from the Unix epoch.
   private var newestSlot: Int64 = 0
 
   @inline(__always)
@@ -27,7 +27,7 @@ struct Traffic: Equatable, Sendable {
 
   func total(_ event: Event) -> Int { totals[event.rawValue] }
 
-  /// In each slot of the last minute, the oldest first.
+  /// The count in each slot of the last minute, oldest first.
   func recent(_ event: Event, at now: Int64) -> [Int] {
     let last = now / Self.slotMilliseconds
     return (last - Int64(Self.slotCount) + 1...last).map { slot in

@@ -55,9 +55,9 @@ package enum AMQPMethod: String, CaseIterable, Sendable {
     /// Two bytes that are always zero.
     case reserved
     case name(Name)
-    /// Bits that share a byte, the first one lowest.
+    /// Bit fields packed into one byte. The first is the lowest bit.
     case flags([Flag])
-    /// The size and the count.
+    /// The prefetch size and count.
     case prefetch
     case deliveryTag, arguments
   }

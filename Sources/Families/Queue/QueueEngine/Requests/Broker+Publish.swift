@@ -6,7 +6,8 @@ extension Broker {
   static let bodySizeBytesMax = 128 << 20
 
   /// Publishes a message on a channel.
-  /// - Returns: the confirm, where the channel has them; else where the message went.
+  /// - Returns: the publisher confirm in confirm mode; otherwise a description of the routing
+  ///   outcome.
   func publish(_ request: QueueRequest, on channel: Channel) throws(EngineError) -> Outcome {
     if request.has(.immediate) { throw .amqp(.notImplemented, "immediate=true") }
     guard request.body.count <= Self.bodySizeBytesMax else {
@@ -73,7 +74,7 @@ extension Broker {
       ], to: channel.session)
   }
 
-  /// Checks the properties and makes a message of them.
+  /// Validates a request's properties and builds the message.
   private func message(_ request: QueueRequest, on channel: Channel) throws(EngineError) -> Message
   {
     var properties = request.properties
@@ -88,7 +89,7 @@ extension Broker {
         }
         keys += more
       }
-      // Nobody is to see who else got it.
+      // Remove `BCC`, so that consumers cannot see the other recipients.
       if properties.headers[field: "BCC"] != nil { properties.headers.remove("BCC") }
       if properties.fields[field: "reply_to"] == .text(Self.replyPrefix) {
         guard let consumer = channel.replyConsumer else {

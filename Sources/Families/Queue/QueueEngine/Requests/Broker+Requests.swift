@@ -138,7 +138,8 @@ extension Broker {
         source: request[.source], destination: request[.destination], isQueue: false,
         routingKey: key, arguments: request.arguments)
     }
-    // An empty queue name means the queue declared last, and so does an empty key with it.
+    // An empty queue name means the last declared queue. An empty routing key then defaults to its
+    // name.
     let name = try expanded(request[.queue], channel)
     return BindingPlan(
       source: request[.exchange], destination: name,

@@ -11,7 +11,8 @@ package struct QueueRequest: Request {
   /// The flags that are set.
   package var flags: [AMQPMethod.Flag]
   package var arguments: FieldTable = []
-  /// Nil for the channel's oldest unacknowledged delivery, which only the prompt can ask for.
+  /// The delivery tag, or nil for the channel's oldest unacknowledged delivery, which only the
+  /// prompt can request.
   package var deliveryTag: UInt64?
   package var prefetch = (sizeBytes: 0, count: 0)
   package var properties = MessageProperties()
@@ -83,8 +84,8 @@ package struct QueueRequest: Request {
     return word
   }
 
-  /// The prompt command for this request. Its positional words come first, where ``Call`` never
-  /// takes them for options.
+  /// The prompt command for this request. Its positional words come first, so ``Call`` never parses
+  /// them as options.
   package var storedWords: [[UInt8]] {
     let (command, positional) = Self.commands[method.index]
     var words: [[UInt8]] = []

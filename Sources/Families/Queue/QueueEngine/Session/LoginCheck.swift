@@ -10,7 +10,7 @@ package enum LoginCheck {
     [command, Array(user.utf8), Array(password.utf8)]
   }
 
-  /// - Returns: nil for any other words.
+  /// - Returns: nil if the words are not a login check.
   static func result(of words: [[UInt8]], at broker: Broker) -> Outcome? {
     guard words.count == 3, words[0] == command else { return nil }
     let (user, password) = (ShortString.text(of: words[1]), ShortString.text(of: words[2]))

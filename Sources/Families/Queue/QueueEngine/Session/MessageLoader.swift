@@ -1,7 +1,8 @@
 import DataFormats
 import EngineAPI
 
-/// Rows of a file on their way into a queue: a persistent message each, its body a JSON object.
+/// Imports the rows of a file into a queue. Each row becomes a persistent message with a JSON
+/// object as its body.
 ///
 ///     id,name          {"id": 7, "name": "nut"}
 ///     7,nut    ──►
@@ -13,10 +14,11 @@ final class MessageLoader: DetailedLoader {
   ]
   private(set) var remainder: String?
   private let queue: String
-  /// A queue that exists keeps its settings and bindings, whatever happens.
+  /// Whether the import creates the queue. An existing queue always keeps its settings and
+  /// bindings.
   private let isNew: Bool
 
-  /// - Throws: `conflict` where a queue of the name has messages: rows would get among them.
+  /// - Throws: `conflict` if the queue exists and has messages, which the rows would be mixed with.
   init(_ table: TableShape, in host: VirtualHost, of broker: Broker) throws(EngineError) {
     if let queue = host.queues[table.name],
       case let there = try broker.reachableHolder(of: queue).queue,
@@ -87,7 +89,7 @@ extension QueueSession {
       table, in: try engine.broker.channel(of: name).connection.host, of: engine.broker)
   }
 
-  /// The messages of a queue that are ready. They stay where they are.
+  /// Exports a queue's ready messages without removing them.
   func exported(_ text: String) throws(EngineError) -> ExportedRows? {
     let queue = try engine.broker.queue(text, for: try engine.broker.channel(of: name))
     let holder = try engine.broker.reachableHolder(of: queue)

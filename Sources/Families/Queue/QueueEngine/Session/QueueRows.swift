@@ -1,10 +1,9 @@
 import EngineAPI
 import Storage
 
-/// The messages of a queue as rows, as they were when it was asked for them.
+/// A queue's messages as rows, as of the time of creation.
 ///
-/// Bodies that are JSON objects with the same members could be columns; they stay whole, so that
-/// what was published is what is read.
+/// JSON bodies are not split into columns, so the output is exactly the published body.
 final class QueueRows: RowSource {
   private static let batchRowCount = 1000
 
@@ -16,7 +15,7 @@ final class QueueRows: RowSource {
   ]
   let tag: String? = nil
   private let store: PageStore
-  /// What is still to come, of which pages are read when it is their turn.
+  /// The remaining messages. Pages are read lazily.
   private var parts = Deque<MessageList.Part>()
   private var rows: [QueuedMessage] = []
   private var next = 0

@@ -1,7 +1,7 @@
 import EngineAPI
 import TextAnalysis
 
-/// What the prompt offers: names of commands, options, queues and exchanges.
+/// Prompt completion of commands, options, queues and exchanges.
 extension QueueSession: Prompting {
   private static let candidateCountMax = 100
 
@@ -17,7 +17,7 @@ extension QueueSession: Prompting {
       + (channel.unacked.isEmpty ? "" : "(\(channel.unacked.count) unacked)")
   }
 
-  /// The line that an offset is in, up to there.
+  /// The start offset of the line that contains `offset`, and its bytes up to `offset`.
   private static func line(_ text: String, _ offset: Int) -> (start: Int, bytes: [UInt8]) {
     let bytes = Array(text.utf8.prefix(offset))
     let start = bytes.lastIndex(of: 0x0A).map { $0 + 1 } ?? 0
@@ -165,7 +165,7 @@ extension QueueSession: Prompting {
   }
 }
 
-/// Definitions go to files and come from them.
+/// Import and export of definitions files.
 extension QueueSession: ImportExportSupport {
   /// `\copy definitions from FILE` and `\copy definitions to FILE`.
   func fileTransfer(_ text: String) throws(EngineError) -> FileTransfer? {

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Quorum queues, for a cluster that runs this engine.
+/// Quorum queue support for a generic replicated cluster.
 extension QueueSession: Replicable {
-  /// What a quorum queue confirms is on a majority; a classic one is where it is.
+  /// A quorum queue's confirm requires a majority of replicas; a classic queue's requires none.
   var replicationDemand: ReplicationDemand? {
     engine.broker.needsMajority ? ReplicationDemand(copies: .majority) : nil
   }

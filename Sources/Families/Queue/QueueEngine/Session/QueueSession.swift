@@ -1,19 +1,20 @@
 import EngineAPI
 
-/// What a client says goes through here: one channel of a connection.
+/// A client session, which corresponds to one channel of a connection.
 ///
-/// The channel itself belongs to the broker, which may close it; the next command opens it anew.
+/// The broker owns the channel and may close it. The next command reopens it.
 final class QueueSession: Session {
   let name: String
   unowned let engine: QueueEngine
-  /// What the last command did.
+  /// The trace of the last command, for `\why`.
   var lastTrace: Trace?
   /// The last command, if it came from the wire protocol and therefore has no words.
   var lastRequest: QueueRequest?
-  /// Why the last command was refused.
+  /// The error details of the last command, if it was refused.
   var lastRefusal: RefusalSnapshot?
   var replicaPlaces = ReplicaPlaces.single
-  /// Consumers at a real broker whose deliveries are shown without what is usual.
+  /// The tags of consumers on a real broker whose deliveries are shown without default-valued
+  /// fields.
   var briefConsumers: Set<String> = []
 
   init(name: String, engine: QueueEngine) {
@@ -25,8 +26,8 @@ final class QueueSession: Session {
     text.withUnsafeBufferPointer { Self.extent(of: $0, isAtEnd) }
   }
 
-  /// A command is a line; one for a tool may be several. Blank lines, and those that begin with
-  /// `#`, are skipped.
+  /// A command is one line, but a tool invocation may span several. Blank lines and lines that
+  /// begin with `#` are skipped.
   private static func extent(of text: UnsafeBufferPointer<UInt8>, _ isAtEnd: Bool)
     -> StatementExtent
   {
@@ -43,7 +44,7 @@ final class QueueSession: Session {
     }
   }
 
-  /// Where the line feed stands behind a command, or the text ends.
+  /// The offset of the newline that ends a command, or the end of the text.
   private static func end(of text: UnsafeBufferPointer<UInt8>, from start: Int) -> Int {
     let end =
       ToolLine.isOne(text, at: start)
@@ -60,11 +61,11 @@ final class QueueSession: Session {
     return try engine.execute(words, attachment: attachment, for: self)
   }
 
-  /// The words of a command, and the file that stands behind it.
+  /// Splits a statement into the command's words and the attached file that follows it.
   static func split(_ statement: Span<UInt8>) throws(EngineError) -> ([[UInt8]], [UInt8]) {
     let (typed, attachment) = statement.withUnsafeBufferPointer { text in
       var start = text.firstIndex { !ASCII.isSpace($0) } ?? text.count
-      // Comments may stand before a command.
+      // Skip comment lines before the command.
       while start < text.count, text[start] == UInt8(ascii: "#") {
         start = text[start...].drop { $0 != 0x0A }.firstIndex { !ASCII.isSpace($0) } ?? text.count
       }

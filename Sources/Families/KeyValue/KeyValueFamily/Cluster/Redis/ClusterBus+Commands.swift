@@ -3,7 +3,7 @@ import KeyValueEngine
 import Simulation
 import Topologies
 
-/// The CLUSTER command. Each node answers from its own view, which can be out of date.
+/// The CLUSTER command. Each node replies from its own view, which can be stale.
 extension ClusterBus {
   private static let subcommands =
     "COUNT-FAILURE-REPORTS, COUNTKEYSINSLOT, FAILOVER, GETKEYSINSLOT, INFO, KEYSLOT, MOVESLOTS, "

@@ -220,8 +220,8 @@ extension ClusterBus {
 
   // MARK: - Resharding
 
-  /// `CLUSTER MOVESLOTS first last node`, which is Loupe's own. It takes the steps of
-  /// `redis-cli --cluster reshard` for a whole range at once. After an error it can be repeated.
+  /// `CLUSTER MOVESLOTS first last node`, a Loupe extension. It performs the steps of `redis-cli
+  /// --cluster reshard` for a whole range at once, and can be retried after an error.
   func moveSlots(_ command: RedisCommand, done: @escaping Completion<Reply>) throws(EngineError) {
     try command.expectCount(5...5)
     let (first, last) = (try slot(command, at: 2), try slot(command, at: 3))

@@ -3,7 +3,7 @@ import KeyValueEngine
 import Simulation
 import Topologies
 
-/// One node's part in Redis Cluster: gossip, failure detection, and its view of the slots.
+/// One node's Redis Cluster state: gossip, failure detection, and its view of the slots.
 ///
 ///     no PONG within the node timeout ─► PFAIL ─► most primaries agree ─► FAIL ─► election
 ///
@@ -39,7 +39,7 @@ final class ClusterBus {
     let slots: [ClosedRange<Int>]
   }
 
-  /// The beginning of each message. A replica sends its primary's claim.
+  /// The header of each bus message. A replica sends its primary's claim.
   struct Header {
     let sender: Int
     let claim: Claim
@@ -51,13 +51,13 @@ final class ClusterBus {
 
   struct Election {
     var start: Tick
-    /// Nil until the votes are requested.
+    /// The election's epoch, or nil until votes are requested.
     var epoch: Int?
     var voters: Set<Int> = []
   }
 
   unowned let server: RedisServer
-  /// By node.
+  /// The state of each peer, indexed by node.
   var peers = [Peer](repeating: Peer(), count: NativeCluster.nodeCountMax)
   var election: Election?
   /// Set during CLUSTER FAILOVER, with the offset that this replica must reach first.
@@ -161,7 +161,7 @@ final class ClusterBus {
       other.send("heartbeat PONG", to: [ping.sender]) { bus, pong in
         bus.didReceivePong(from: pong.sender)
       }
-      // Redis reconnects to a node within 100 ms of its return.
+      // Redis reconnects to a node within 100 ms of its restart.
       let peer = other.peers[ping.sender]
       if peer.health != .ok, peer.pingSent != nil { other.ping(ping.sender) }
     }
@@ -223,7 +223,7 @@ final class ClusterBus {
     accept(claim)
   }
 
-  /// Gives a primary those of its claimed slots whose owner has an older epoch.
+  /// Assigns to a primary each claimed slot whose current owner has an older config epoch.
   private func accept(_ claim: Claim) {
     let taken = slots.runs(within: claim.slots).filter {
       $0.owner != claim.owner
@@ -271,7 +271,7 @@ final class ClusterBus {
     broadcast()
   }
 
-  /// Takes a config epoch above all known ones, without an election.
+  /// Bumps the config epoch above all known epochs, without an election.
   func takeNewEpoch() {
     let epoch = max(server.configuration.currentEpoch, roles.map(\.configEpoch).max() ?? 0) + 1
     (server.configuration.currentEpoch, server.configuration.roles[id].configEpoch) = (epoch, epoch)

@@ -3,16 +3,17 @@ import KeyValueEngine
 import Simulation
 import Topologies
 
-/// `\view kv.replication`: how far each replica is behind its primary.
+/// `\view kv.replication`: the replication lag of each replica.
 struct CommandStreamSnapshot: Snapshot {
   struct Server: Equatable, Sendable {
     var name: String
-    /// Nil for a primary.
+    /// The server that it replicates, or nil for a primary.
     var primary: String?
     var isLinkUp: Bool
     var replicationID: String
     var offset: Int
-    /// Nil for a primary, and for a replica whose primary is stopped or has another history.
+    /// The replication lag. Nil for a primary, and for a replica whose primary is stopped or has a
+    /// different history.
     var lagBytes: Int?
   }
 

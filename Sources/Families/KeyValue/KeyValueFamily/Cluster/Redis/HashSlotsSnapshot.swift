@@ -17,7 +17,7 @@ struct HashSlotsSnapshot: Snapshot {
   var node: String
   var epoch: Int
   var runs: [Run]
-  /// The slot of the key that was asked for.
+  /// The slot of the requested key.
   var slot: Int?
   var words: String
 

@@ -1,7 +1,7 @@
 import EngineAPI
 import Topologies
 
-/// The file `redis.conf` of a node, which stands for Redis's `redis.conf`, `sentinel.conf` and
+/// A node's `redis.conf` file, which combines Redis's `redis.conf`, `sentinel.conf` and
 /// `nodes.conf`. Nodes are numbered from 0, and -1 means none. Each line is one of:
 ///
 ///     version 1
@@ -21,7 +21,7 @@ struct NodeConfiguration {
   var currentEpoch = 0
   var lastVoteEpoch = 0
   var monitored = (primary: 0, configEpoch: 0)
-  /// By node.
+  /// The role of each node, indexed by node.
   var roles = [ClusterRole](repeating: ClusterRole(), count: NativeCluster.nodeCountMax)
   var slots = SlotMap()
   /// The target of each slot that is leaving this node.
@@ -82,9 +82,9 @@ struct NodeConfiguration {
   }
 }
 
-/// What a node of a Redis Cluster knows about the role of another one, or its own.
+/// The role of a Redis Cluster node, as recorded in one node's configuration.
 struct ClusterRole: Equatable {
-  /// Nil for a primary.
+  /// The node that it replicates, or nil for a primary.
   var primary: Int?
   /// Of two claims to a slot, the one with the higher epoch wins.
   var configEpoch = 0

@@ -5,16 +5,16 @@ import Topologies
 
 /// A client of a ``RedisDeployment``.
 ///
-/// A client that names a node gets that node's replies. One that names none acts as a driver does:
-/// it asks the sentinels for the primary or follows redirects, and waits during a failover.
+/// A client that names a node gets that node's replies. Any other client acts like a driver: it
+/// queries the sentinels for the primary or follows redirects, and waits during a failover.
 final class RedisConnection: ClusterConnection {
   /// How long the implicit WAIT of `semi`, `majority` and `sync` lasts.
   private static let acknowledgmentTimeout = 2 * Ticks.second
   private static let retryDelay = 250 * Ticks.millisecond
-  /// As in most cluster clients.
+  /// The redirect limit, as in most cluster clients.
   private static let redirectCountMax = 16
 
-  /// A statement on its way to the right node.
+  /// The routing state of a pending statement.
   struct Attempt {
     let pending: PendingStatement
     let command: CommandDescription
@@ -70,7 +70,7 @@ final class RedisConnection: ClusterConnection {
     route(attempt)
   }
 
-  // MARK: - Finding the node
+  // MARK: - Routing
 
   /// Whether the session has state that must not move to another server.
   private var isBound: Bool {
@@ -120,7 +120,7 @@ final class RedisConnection: ClusterConnection {
     return SlotMap.slot(of: command.words[command.words[3].isEmpty ? command.count - 1 : 3])
   }
 
-  /// - Returns: false if the statement has waited long enough.
+  /// - Returns: false if the statement's deadline has passed.
   private func retryLater(_ attempt: Attempt) -> Bool {
     guard network.now < attempt.deadline else { return false }
     var attempt = attempt
@@ -155,7 +155,7 @@ final class RedisConnection: ClusterConnection {
     return true
   }
 
-  // MARK: - Running
+  // MARK: - Execution
 
   private func run(_ attempt: Attempt, on node: Int, followsRedirects: Bool = true) {
     cluster.deliver(attempt.pending, to: node) { [self] () throws(EngineError) in
@@ -163,7 +163,7 @@ final class RedisConnection: ClusterConnection {
       let command = RedisCommand(attempt.command.words)
       let hadWritten = lastOffset != nil && target !== server
       try move(to: target)
-      // The count of another connection would say nothing about this client's writes.
+      // WAIT on a new connection would not cover this client's earlier writes.
       if hadWritten, command[0] == "wait" { throw deployment.lostConnection(to: node) }
       let work = { [self] in
         guard !attempt.pending.isFinished, target === server else { return }

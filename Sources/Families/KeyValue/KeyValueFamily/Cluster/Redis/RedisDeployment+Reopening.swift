@@ -3,7 +3,7 @@ import KeyValueEngine
 import Simulation
 import Topologies
 
-/// Reopening a saved deployment that was closed during a failover. This is Loupe's own.
+/// Reopening a saved deployment that was closed during a failover. Redis has no equivalent.
 ///
 /// Reopening starts all nodes. A primary that was stopped would return without its unsynced writes,
 /// and its replicas would discard theirs. So the failover is completed first.

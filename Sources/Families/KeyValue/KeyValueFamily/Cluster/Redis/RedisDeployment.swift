@@ -5,13 +5,13 @@ import Topologies
 
 /// Redis on several nodes: one primary with replicas and sentinels, or a Redis Cluster.
 ///
-/// Each running node has a ``RedisServer``. The members that look at all servers are for views and
-/// for clients that name no node. The servers themselves use only messages.
+/// Each running node has a ``RedisServer``. The members that inspect all servers are for views and
+/// for clients that name no node. The servers themselves communicate only by messages.
 final class RedisDeployment: ClusterModel {
   unowned let cluster: NativeCluster
   let network: ClusterNetwork
   let options: RedisOptions
-  /// By node; nil while the node is stopped.
+  /// The server of each node, or nil while the node is stopped.
   private(set) var servers = [RedisServer?](repeating: nil, count: NativeCluster.nodeCountMax)
   private(set) var isBootstrapped = false
   /// The database that each client has selected. Its sessions such as `@n2` follow it.
@@ -29,7 +29,7 @@ final class RedisDeployment: ClusterModel {
 
   // MARK: - Names
 
-  /// Numbers connections and waits.
+  /// The next ID for a connection or a wait.
   func nextNumber() -> Int {
     counter += 1
     return counter
@@ -73,7 +73,7 @@ final class RedisDeployment: ClusterModel {
     }
   }
 
-  /// For an engine that belongs to no node.
+  /// An environment for an engine that belongs to no node.
   var scratchEnvironment: Environment {
     Environment(time: cluster.nodes[0], disk: MemoryDisk(), interrupt: InterruptFlag(), seed: 0)
   }
@@ -160,7 +160,7 @@ final class RedisDeployment: ClusterModel {
   func didApply(_ fault: Fault) {
     for connection in roamingClients { connection.resubscribe() }
     guard case .stop(let node) = fault else { return }
-    // If a disk refuses the list, reopening restarts the primary, as `\start` does.
+    // If the successor list cannot be written, reopening restarts the primary, as `\start` does.
     if let lastStopped, lastStopped.id == node { try? updateSuccessors(afterStopOf: lastStopped) }
     for other in cluster.present where other.id != node {
       send("connection reset", from: node, to: other.id) { $0.connectionsWereReset(by: node) }
@@ -220,7 +220,7 @@ final class RedisDeployment: ClusterModel {
     return running.max { age($0) < age($1) }
   }
 
-  /// The primary that the sentinels name, or the owner of a slot.
+  /// The primary according to the sentinels, or the owner of a slot.
   func primary(ofSlot slot: Int) -> Int? {
     guard options.shardCount != nil else { return newestView?.sentinel?.primary }
     let claims = running.map { server -> (epoch: Int, owner: Int) in

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// The error replies of replication, Sentinel and Redis Cluster, in Redis 7.0's words.
+/// The error replies of replication, Sentinel and Redis Cluster, worded as in Redis 7.0.
 extension EngineError {
-  /// The first word of the text is the code.
+  /// Creates an error whose code is the first word of `text`.
   static func redis(_ text: String, _ category: Category = .usage, hint: String? = nil)
     -> EngineError
   { EngineError(String(text.prefix { $0 != " " }), category, text, hint: hint) }

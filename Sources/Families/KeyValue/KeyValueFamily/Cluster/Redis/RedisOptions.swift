@@ -59,7 +59,8 @@ struct RedisOptions {
     return duration
   }
 
-  /// The number of replicas that a write waits for, of those that its primary should have.
+  /// The number of acknowledgments that a write waits for, given its primary's expected replica
+  /// count.
   func awaitedCount(of replicaCount: Int) -> Int {
     switch mode {
     case .asynchronous: 0

@@ -3,7 +3,7 @@ import KeyValueEngine
 import Simulation
 import Topologies
 
-/// What clients see of a server's role.
+/// Role-dependent behavior that clients observe: admission, ROLE, REPLICAOF and INFO.
 extension RedisServer: ServerDelegate {
   func admit(_ command: CommandAdmission) throws(EngineError) {
     try bus?.route(command)
@@ -28,7 +28,7 @@ extension RedisServer: ServerDelegate {
         + "responded within min-replicas-max-lag. The write did not run.")
   }
 
-  /// The replicas whose lag is at most `min-replicas-max-lag`; nil if that check is off.
+  /// The number of replicas whose lag is at most `min-replicas-max-lag`; nil if that check is off.
   private var goodReplicaCount: Int? {
     guard node.setting(.minReplicasToWrite) > 0 else { return nil }
     let lagMax = node.setting(.minReplicasMaxLag)
@@ -71,7 +71,8 @@ extension RedisServer: ServerDelegate {
     }
   }
 
-  /// - Returns: no timeout for 0, and for one too long to elapse.
+  /// - Returns: the replica count and the timeout, which is nil for 0 and for a value too large to
+  ///   elapse.
   func waitArguments(_ command: RedisCommand) throws(EngineError) -> (count: Int, timeout: Tick?) {
     guard primary == nil else { throw .waitOnReplica }
     let count = try command.integer(1)

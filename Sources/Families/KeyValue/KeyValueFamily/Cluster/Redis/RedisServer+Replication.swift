@@ -203,7 +203,7 @@ extension RedisServer {
   ) {
     guard link?.connection == connection else { return reset(connection, of: sender) }
     guard link?.isUp == true else { return }
-    // A repeated PSYNC can reach a primary that has restarted since it answered the first one.
+    // A retried PSYNC can reach a primary that has restarted since it replied to the first one.
     guard historyID == history.id else { return closeLink() }
     link?.lastHeard = network.now
     var isAcknowledgmentDue = entries.count > 1

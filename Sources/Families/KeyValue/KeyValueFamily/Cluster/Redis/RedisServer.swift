@@ -46,17 +46,17 @@ final class RedisServer {
   unowned let deployment: RedisDeployment
   var configuration: NodeConfiguration
   var history: ReplicationHistory
-  /// In the order of their nodes.
+  /// The connected replicas, sorted by node.
   var replicas: [Replica] = []
   var link: Link?
-  /// Nil if the link has never been up.
+  /// When the link to the primary went down, or nil if it has never been up.
   var linkDownSince: Tick?
   var waits: [Wait] = []
   var lastPing: Tick
-  /// Clients' writes so far.
+  /// The number of client writes so far.
   var writeCount = 0
   var resyncCounts = (full: 0, partial: 0, refused: 0)
-  /// The writes that this server had accepted or applied and its last full resynchronization undid.
+  /// The number of accepted or applied writes that the last full resynchronization discarded.
   var discardedWriteCount = 0
   private(set) var sentinel: Sentinel?
   private(set) var bus: ClusterBus?
@@ -127,14 +127,14 @@ final class RedisServer {
 
   func note(_ text: String) { network.note(text, at: id) }
 
-  /// Sends a message to the server that runs on a node when it arrives. As over TCP, it arrives at
-  /// most once.
+  /// Sends a message to whichever server is running on the target node at delivery time. As over
+  /// TCP, it arrives at most once.
   func send(_ verb: String, to target: Int, _ handle: @escaping (RedisServer) -> Void) {
     guard !isStopped else { return }
     deployment.send(verb, from: id, to: target, handle)
   }
 
-  /// Another node's process has ended, which closed its connections.
+  /// Handles the exit of another node's process, which closed its connections.
   func connectionsWereReset(by other: Int) {
     replicas.removeAll { $0.node == other }
     if primary == other { linkDidFail() }

@@ -35,7 +35,7 @@ struct ReplicationHistory {
 
   var backlogStart: Int { backlog.first?.offsets.lowerBound ?? offset }
 
-  /// The entry that would come next.
+  /// Creates the next entry, starting at the current offset.
   func entry(for content: Content) -> Entry {
     let size =
       switch content {

@@ -2,7 +2,7 @@ import EngineAPI
 import Simulation
 import Topologies
 
-/// The SENTINEL command. A real sentinel is a process with its own port. Loupe's answers on the
+/// The SENTINEL command. A real sentinel is a process with its own port. In Loupe, it shares the
 /// port of its node's server.
 extension Sentinel {
   private static let namedSubcommands = [

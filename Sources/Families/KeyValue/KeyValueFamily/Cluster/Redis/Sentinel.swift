@@ -13,7 +13,7 @@ import Topologies
 /// 2. The configuration with the highest epoch wins.
 ///
 /// **Source:** Redis documentation, "High availability with Redis Sentinel"; sentinel.c in Redis
-/// 7.0. **Differs:** one message stands for PING, INFO and the hello message, ties between replicas
+/// 7.0. **Differs:** one message combines PING, INFO and the hello message, ties between replicas
 /// go to the lowest node instead of the lowest run ID, and there is no TILT mode.
 final class Sentinel {
   /// A server's reply to a heartbeat.
@@ -25,7 +25,7 @@ final class Sentinel {
     var priority: Int
     var runID: String
     var received: Tick = 0
-    /// Since when the server has reported this primary, without being down in between.
+    /// The time since which the server has continuously reported this primary.
     var stableSince: Tick = 0
   }
 
@@ -33,7 +33,7 @@ final class Sentinel {
     let epoch: Int
     let start: Tick
     var voters: Set<Int> = []
-    /// Set once this sentinel is the leader.
+    /// The replica to promote, set once this sentinel is elected leader.
     var candidate: Int?
   }
 
@@ -72,7 +72,7 @@ final class Sentinel {
   func start() {
     let period = min(Ticks.second, options.downAfter)
     sendHeartbeats()
-    // Sentinels that act at different times do not split the vote.
+    // Stagger the sentinels' timers to avoid split votes.
     server.network.after(period * (server.id % 12) / 12, on: server.id) { [weak self] in
       guard let self else { return }
       server.network.every(period, on: server.id) { [weak self] in self?.tick() }

@@ -71,7 +71,7 @@ struct SlotMap: Equatable {
     }
   }
 
-  /// `0-5460`, or `7` for a single slot.
+  /// Formats a slot range as `0-5460`, or as `7` for a single slot.
   static func text(_ slots: ClosedRange<Int>) -> String {
     slots.count == 1 ? "\(slots.lowerBound)" : "\(slots.lowerBound)-\(slots.upperBound)"
   }
