@@ -1,8 +1,8 @@
 import Samples
 
-/// A queue for each kind of work, and an exchange that knows which message is whose.
+/// Generates sample data: a topic exchange that routes each kind of job to its own queue.
 struct QueueSample: SampleWriter {
-  /// - Parameter queues: with the pattern of the routing keys that each of them takes.
+  /// - Parameter queues: each queue's name and binding pattern.
   private func script(
     _ exchange: String, _ queues: [(name: String, pattern: String)],
     _ messages: [(key: String, body: String)], _ contents: String

@@ -2,17 +2,17 @@ import EngineAPI
 import RemoteClient
 import Server
 
-/// The client's side of HTTP/1.1, as far as Elasticsearch's answers need it.
+/// A minimal HTTP/1.1 client that supports what Elasticsearch's responses require.
 ///
 /// **Source:** RFC 9112.
 final class HTTPClient: ProtocolClient {
   /// The limit on a decompressed response.
   private static let bodySizeBytesMax = 1 << 30
 
-  /// As in Elasticsearch's clients.
+  /// The retry limit after a gateway error, as in Elasticsearch's clients.
   private static let gatewayRetryCountMax = 3
   private static let readEndpoints: Set = ["_search", "_msearch", "_count", "_mget", "_field_caps"]
-  /// These may fail after part of their work, or advance a cursor.
+  /// Endpoints that can fail after doing part of their work, or that advance a cursor.
   private static let multistepEndpoints: Set = [
     "_reindex", "_update_by_query", "_delete_by_query", "scroll",
   ]
@@ -20,9 +20,9 @@ final class HTTPClient: ProtocolClient {
   private let dialer: Dialer
   private(set) var wire: Wire
   private(set) var product = "an HTTP server"
-  /// The server has said that it takes no further request on this connection.
+  /// Whether the connection cannot be reused, so that the next request must reconnect.
   private var isOver = false
-  /// The delay that the last response's `Retry-After` header has asked for.
+  /// The delay from the last response's `Retry-After` header.
   private var retryAfterSeconds = 0
 
   init(_ dialer: Dialer) throws(EngineError) {
@@ -43,7 +43,7 @@ final class HTTPClient: ProtocolClient {
     }
   }
 
-  /// - Parameter words: method, target, the type of the body, the body.
+  /// - Parameter words: the method, target, content type and body.
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     guard words.count == 4 else { throw .onlyHere("this request") }
     let target = words[1].text
@@ -58,11 +58,11 @@ final class HTTPClient: ProtocolClient {
         try dialer.pause(afterRetries: retryCount, atLeastMilliseconds: 1000 * retryAfterSeconds)
       else { break }
       retryCount += 1
-      // Another node may be able to serve it.
+      // Another node may be able to serve the request.
       dialer.demote(wire.place)
       isOver = isOver || dialer.address.places.count > 1
     }
-    // `_source` returns a stored document, whose fields mean nothing here.
+    // `_source` returns a stored document, whose fields must not be mistaken for failure reports.
     guard !parts.contains("_source") else { return .response(response) }
     if !parts.contains("allow_partial_search_results=true"), let error = response.partialFailure {
       throw error
@@ -99,7 +99,7 @@ final class HTTPClient: ProtocolClient {
       let both = Array("\(user):\(try dialer.password())".utf8)
       head.append("Authorization: Basic \(Base64.text(of: both))")
     }
-    // A line's end within would begin another header.
+    // Strip control characters, because an embedded line break would start another header.
     try wire.send(
       head.flatMap { $0.utf8.filter { $0 >= 0x20 } + [0x0D, 0x0A] } + [0x0D, 0x0A] + body)
     return try readResponse(hasBody: method != "HEAD")

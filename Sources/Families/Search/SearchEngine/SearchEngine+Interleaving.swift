@@ -3,20 +3,20 @@ import EngineAPI
 /// A request whose handler is running.
 struct RunningRequest {
   let request: RESTRequest
-  /// The indices that were refreshed for it.
+  /// The indices that were refreshed before the request ran.
   let refreshedNames: [String]
 }
 
-/// A statement that is paused in a poll of its budget.
+/// A statement that is paused at a budget check.
 struct PausedRequest {
   let session: any Session
   let request: RESTRequest?
-  /// Nil unless it only reads.
+  /// The running request if it is read-only, otherwise nil.
   let reading: RunningRequest?
   let startMilliseconds: Int64
 }
 
-/// What other sessions may do while a statement is paused.
+/// The requests that other sessions may run while a statement is paused.
 ///
 /// | Paused | Others may |
 /// | --- | --- |
@@ -44,7 +44,7 @@ extension SearchEngine: InterleavingEngine {
 
   func setAsideStatement(of session: any Session) -> () -> Void {
     let saved = (runningRequest, requestSearch)
-    // The leniency for stored definitions belongs to the thread, so others would inherit it.
+    // Lenient parsing of stored definitions is thread-local, so other sessions would inherit it.
     let isReading = runningRequest?.request.onlyReads == true && !Options.isLenient
     pausedRequests.append(
       PausedRequest(
@@ -98,7 +98,7 @@ extension SearchEngine: InterleavingEngine {
     }
   }
 
-  /// Nil unless the request names its indices without aliases or wildcards.
+  /// The indices that a request reads; nil unless it names them without aliases or wildcards.
   private func readIndices(of request: RESTRequest) -> [String]? {
     guard request.path.count == 2, ["_search", "_count"].contains(request.path[1]) else {
       return nil
@@ -107,7 +107,8 @@ extension SearchEngine: InterleavingEngine {
     return names.allSatisfy { catalog.indices[$0] != nil } && !names.isEmpty ? names : nil
   }
 
-  /// Nil unless it writes one document to an existing index, and no pipeline may reroute it.
+  /// The index that a request writes to; nil unless it writes one document to an existing index and
+  /// no pipeline can reroute it.
   private func writtenIndex(of request: RESTRequest) -> String? {
     guard (2...3).contains(request.path.count), request.namesDocuments,
       ["_doc", "_create", "_update"].contains(request.path[1]),
@@ -129,7 +130,7 @@ extension RESTRequest {
   /// Elasticsearch cancels a search when its client disconnects, and completes all writes.
   package var isCanceledByDisconnect: Bool { path.contains(where: Self.searchEndpoints.contains) }
 
-  /// Whether it changes nothing, and opens no scroll, whose ID depends on the order of requests.
+  /// Whether the request changes nothing and opens no scroll, whose ID depends on request order.
   fileprivate var onlyReads: Bool {
     guard parameters["scroll"] == nil, parameters["refresh"] == nil, let first = path.first else {
       return false

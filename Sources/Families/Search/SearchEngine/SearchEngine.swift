@@ -1,10 +1,10 @@
 import EngineAPI
 import Storage
 
-/// Elasticsearch in one process.
+/// An in-process Elasticsearch engine.
 ///
 ///     request ─► router ─► handler ─► catalog ─► indices
-///                             └─► changes ─► log        one record a request, synced
+///                             └─► changes ─► log        one synced record per request
 final class SearchEngine {
   let environment: Environment
   private(set) var catalog: Catalog
@@ -13,20 +13,20 @@ final class SearchEngine {
   private(set) var changeCount: Int? = 0
   var random: SeededRandom
   var cursors = CursorTable()
-  /// What requests that did not wait have given, by their numbers.
+  /// The results of requests run with `wait_for_completion=false`, keyed by task number.
   var tasks: [Int: JSON] = [:]
   var nextTask = 1
   var keptSearches = KeptSearches()
-  /// Why the policies of indices could not be followed, by their names.
+  /// The lifecycle policy failure of each index, keyed by index name.
   var lifecycleFailures: [String: JSON] = [:]
-  /// When policies were followed last.
+  /// The time of the last lifecycle poll.
   var lifecycleRunMilliseconds: Int64
-  /// After a poll that had nothing to do: the ``stateNumber`` then, and when an index reaches an
-  /// age that matters. Polls before that time are skipped while the state stays the same.
+  /// Set after an idle lifecycle poll: the ``stateVersion`` at that time, and when an index next
+  /// reaches an age threshold. Polls before that time are skipped while the state is unchanged.
   private var idleLifecycles: (stateNumber: Int, untilMilliseconds: Int64)?
-  /// Of all sessions, for views.
+  /// The most recent search in any session, for views.
   var lastSearch: SearchRecord?
-  /// The search or count that the current request ran, for its session to take.
+  /// The search or count that the current request ran, until its session collects it.
   var requestSearch: SearchRecord?
   var runningRequest: RunningRequest?
   var pausedRequests: [PausedRequest] = []
@@ -48,10 +48,11 @@ final class SearchEngine {
 
   var now: Int64 { environment.time.nowMilliseconds }
 
-  /// Answers a request.
-  /// - Throws: what is no answer: Ctrl-C, or a disk that refuses.
+  /// Routes a request to its handler and commits its changes.
+  /// - Throws: only errors that have no HTTP response, such as Ctrl-C or a disk failure.
   func answer(_ request: RESTRequest) throws(EngineError) -> Response {
-    // The host omits this beside a paused statement, but not in a replay. No policy is due then.
+    // The host skips `advance()` while a statement is paused, but a replay does not. No lifecycle
+    // policy is due at that point.
     if !pausedRequests.isEmpty { try advance() }
     let refreshed =
       request.namesDocuments ? [] : catalog.refreshDue(now: now, isAsked: true, environment.budget)
@@ -108,7 +109,7 @@ final class SearchEngine {
       changeCount = (changeCount ?? 0) + 1
       if log.needsCheckpoint { try? checkpoint() }
     } catch {
-      // What is in memory may be ahead of the disk now: it is read anew.
+      // The in-memory state may now be ahead of the disk, so reload it.
       try reopen()
       throw error.engineError
     }
@@ -116,7 +117,7 @@ final class SearchEngine {
 
   private func checkpoint() throws(StorageError) {
     try log.checkpoint()
-    // Without it the next opening takes longer, and nothing else.
+    // A failure here only makes the next startup slower.
     try? catalog.saveSegments(on: environment.disk)
   }
 
@@ -132,7 +133,7 @@ final class SearchEngine {
 extension SearchEngine: Engine {
   func openSession(named name: String) -> any Session { SearchSession(name: name, self) }
 
-  /// Makes changes found when their second is over.
+  /// Runs the refreshes and lifecycle polls that are due, and removes expired cursors.
   func advance() throws(EngineError) {
     // Skipped polls count as polls that ran.
     if let due = lifecycleDueMilliseconds, due > now { lifecycleRunMilliseconds = now }
@@ -146,11 +147,11 @@ extension SearchEngine: Engine {
     if stateNumber == before { idleLifecycles = (before, runner.nextAgeMilliseconds) }
   }
 
-  /// Grows with everything but time that a policy may depend on.
+  /// Increases whenever an input of the lifecycle policies changes, other than the time.
   private var stateNumber: Int { (changeCount ?? 0) << 24 &+ catalog.activity.segmentChangeCount }
 
-  /// Always at multiples of the interval, so that an engine opened anew keeps to the same times;
-  /// nil while there are no policies.
+  /// The time of the next lifecycle poll, or nil if there are no policies. It is a multiple of the
+  /// poll interval, so that a reopened engine keeps the same schedule.
   var lifecycleDueMilliseconds: Int64? {
     guard catalog.entries[LifecyclePolicy.kind]?.isEmpty == false, catalog.runsLifecycles else {
       return nil
@@ -175,13 +176,13 @@ extension SearchEngine: Engine {
   func settle() throws(EngineError) { try log.settle() }
 
   func close() throws(EngineError) {
-    // What no search would see yet is part of the segments that are written.
+    // Refresh first, so that the saved segments include changes that are not yet searchable.
     catalog.refresh(now: now, environment.budget)
     try? catalog.saveSegments(on: environment.disk)
     try log.close()
   }
 
-  /// Opening makes all changes found, so an engine that goes on beside a new one does, too.
+  /// Also refreshes all indices, as opening does, so that a running engine matches a reopened one.
   func reseed(_ seed: UInt64) {
     random = SeededRandom(seed: StableHash.hash("search", seed: seed))
     cursors = CursorTable()
@@ -207,24 +208,24 @@ extension SearchEngine: Engine {
   }
 }
 
-/// A search that goes on, or a view that stays as it was.
+/// The state of a scroll or a point in time.
 struct Cursor {
   var request: SearchRequest
   var indices: [ResolvedIndex]
   var views: [[SegmentReader]]
-  /// Hits that are given already.
+  /// The number of hits already returned.
   var offset = 0
   var lastHit: Hit?
   var expiresMilliseconds: Int64
 }
 
-/// Scrolls and points in time, by their ids.
+/// Scrolls and points in time, keyed by ID.
 struct CursorTable {
   private var cursors: [String: Cursor] = [:]
   private var next = 1
   /// No cursor expires before this time.
   private var earliestExpiry = Int64.max
-  /// Ends each ID in a cluster, and names the node that has the cursor.
+  /// In a cluster, the ID suffix that identifies the node holding the cursor.
   var owner = ""
 
   var ids: [String] { cursors.keys.sorted() }

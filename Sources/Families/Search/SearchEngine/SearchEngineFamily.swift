@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Elasticsearch 7.10 in one process: the `search` family.
+/// The `search` family: an in-process engine compatible with Elasticsearch 7.10.
 public let searchEngineFamily = Family(
   searchNames, system: "Elasticsearch 7.10",
   summary: "full-text search, in Kibana Console syntax",

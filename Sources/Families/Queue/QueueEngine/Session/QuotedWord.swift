@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Words as they have to be typed.
+/// Quotes and escapes a word so that it can be typed as a command argument.
 enum QuotedWord {
-  /// In quotes only where they are needed.
+  /// Returns the bytes as one command-line word, quoted only if necessary.
   static func text(of bytes: [UInt8]) -> String {
     let isPlain =
       !bytes.isEmpty && bytes[0] != UInt8(ascii: "#")

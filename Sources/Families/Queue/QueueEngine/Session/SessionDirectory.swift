@@ -1,9 +1,10 @@
-/// The open sessions, by the connection that they belong to.
+/// The open sessions, grouped by connection.
 ///
 /// A connection lasts as long as any of its sessions, whether or not it has an open channel. It is
-/// not part of a ``TransientState``: the host reopens sessions itself, with their preambles.
+/// not part of a ``TransientState``: the host reopens sessions itself, with their restore
+/// statements.
 struct SessionDirectory {
-  /// Marks the session that runs it as that of an AMQP client. It is not meant to be typed.
+  /// An internal command that marks its session as belonging to an AMQP client.
   static let remoteCommand = "session.remote"
 
   private var namesByConnection: [String: Set<String>] = [:]

@@ -5,7 +5,7 @@ import TextAnalysis
 enum WordSplitter {
   typealias Word = CommandLineSplitter.Word
 
-  /// The words of a line; the last one may be unfinished.
+  /// Splits a line into words. The last word may have an unclosed quote or bracket.
   static func words(of line: [UInt8]) -> (words: [Word], isComplete: Bool) {
     var splitter = CommandLineSplitter(line, .hexadecimal)
     var words: [Word] = []
@@ -14,7 +14,7 @@ enum WordSplitter {
     return (words, splitter.unclosedOffset == nil)
   }
 
-  /// - Throws: `syntax` where a quote or a bracket is not closed.
+  /// - Throws: a `syntax` error if a quote or a bracket is not closed.
   static func split(_ line: [UInt8]) throws(EngineError) -> [[UInt8]] {
     let (words, isComplete) = words(of: line)
     guard isComplete else {

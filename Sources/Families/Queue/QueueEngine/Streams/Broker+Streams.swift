@@ -97,7 +97,7 @@ extension Broker {
   private func takeNext(in log: StreamLog, for consumer: Consumer) throws(EngineError)
     -> QueuedMessage?
   {
-    // A consumer that retention has overtaken continues at the oldest message.
+    // If retention has deleted the consumer's next message, it skips to the oldest one left.
     let offset = max(consumer.streamOffset, log.firstOffset)
     if consumer.readAhead.last?.sequence != offset {
       let entries = try onDisk { () throws(StorageError) in try log.read(from: offset, wal.pages) }

@@ -20,7 +20,7 @@ final class StreamLog {
   struct Segment: Equatable, Sendable {
     var firstOffset: UInt64
     var count = 0
-    /// The bodies, plus ``StreamLog/overheadBytes`` per message.
+    /// The total size of the message bodies, plus ``StreamLog/overheadBytes`` per message.
     var sizeBytes = 0
     var newestMilliseconds: Int64 = 0
   }
@@ -32,7 +32,7 @@ final class StreamLog {
     var page: Page
   }
 
-  /// About what RabbitMQ stores per message besides its body: a chunk header and annotations.
+  /// RabbitMQ's approximate storage overhead per message: a chunk header and annotations.
   static let overheadBytes = 100
   private static let pageSizeBytes = 256 << 10
 
@@ -41,7 +41,7 @@ final class StreamLog {
   private var tail = Deque<QueuedMessage>()
   private var tailSizeBytes = 0
   private(set) var nextOffset: UInt64 = 0
-  /// Of all segments.
+  /// The total size of all segments.
   private(set) var sizeBytes = 0
 
   var firstOffset: UInt64 { segments.first?.firstOffset ?? 0 }
@@ -99,7 +99,7 @@ final class StreamLog {
 
   // MARK: - Reading
 
-  /// The next messages from a retained offset: the rest of a page, or some of the tail.
+  /// Reads a batch of messages from a retained offset: the rest of a page, or part of the tail.
   func read(from offset: UInt64, _ store: PageStore) throws(StorageError) -> [QueuedMessage] {
     if let block = blocks[blocks.partition { $0.nextOffset <= offset }] {
       return try store.read(block.page).filter { $0.sequence >= offset }
@@ -108,7 +108,7 @@ final class StreamLog {
     return (start..<min(tail.count, start + 256)).compactMap { tail[$0] }
   }
 
-  /// The oldest messages.
+  /// Returns up to `countMax` of the oldest messages.
   func prefix(_ countMax: Int, _ store: PageStore) throws(StorageError) -> [QueuedMessage] {
     var found: [QueuedMessage] = []
     while found.count < min(count, countMax) {
@@ -119,7 +119,7 @@ final class StreamLog {
     return found
   }
 
-  /// The newest messages that are in memory.
+  /// Returns up to `countMax` of the newest messages, from the in-memory tail only.
   func suffix(_ countMax: Int) -> [QueuedMessage] {
     (max(0, tail.count - countMax)..<tail.count).compactMap { tail[$0] }
   }
@@ -140,7 +140,7 @@ final class StreamLog {
 
   // MARK: - Checkpoints and Raft snapshots
 
-  /// Writes the lists of segments, pages and messages in memory.
+  /// Encodes the segment list, the page list and the in-memory messages.
   func encode(to bytes: inout [UInt8]) {
     bytes.append(list: segments.elements) { bytes, segment in
       bytes.append(number: segment.firstOffset)
@@ -165,7 +165,7 @@ final class StreamLog {
     for entry in entries { addToTail(entry) }
   }
 
-  /// Fills an empty log with what ``encode(to:)`` wrote.
+  /// Restores an empty log from the output of ``encode(to:)``.
   func decode(_ reader: inout RecordReader, _ store: PageStore) throws(RecordFault) {
     let stored = try reader.list { (reader) throws(RecordFault) in
       Segment(

@@ -4,7 +4,7 @@ import EngineAPI
 enum StreamOffset: Equatable {
   case first, last, next
   case offset(UInt64)
-  /// In milliseconds since 1970.
+  /// A timestamp in milliseconds since the Unix epoch.
   case time(Int64)
 
   /// - Returns: nil for an invalid value.

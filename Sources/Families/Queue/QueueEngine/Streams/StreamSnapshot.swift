@@ -27,7 +27,7 @@ struct StreamSnapshot: Snapshot {
   var nextOffset: UInt64
   var segmentCount: Int
   var consumerCount: Int
-  /// The newest ones.
+  /// The newest segments.
   var segments: [StreamLog.Segment]
   var readers: [Reader]
   var newest: [Entry]

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Values as Erlang writes them: what RabbitMQ's messages and `rabbitmqctl` show.
+/// Formats values as Erlang terms, as in RabbitMQ's error messages and `rabbitmqctl` output.
 enum ErlangText {
-  /// `[{"x-max-length",10}]`, as lists show arguments.
+  /// Formats arguments for a listing, as in `[{"x-max-length",10}]`.
   static func list(_ fields: FieldTable) -> String {
     "[" + fields.map { "{\"\($0.name)\",\(listed($0.value))}" }.joined(separator: ", ") + "]"
   }
@@ -16,7 +16,7 @@ enum ErlangText {
     }
   }
 
-  /// `<<"some">>`, as errors show what was sent.
+  /// Formats a client's value for an error message, as in `<<"some">>`.
   static func term(_ value: FieldValue) -> String {
     switch value {
     case .void: "undefined"

@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// Field tables in the journal: a count, then name and value of each. A value is a byte for its
-/// type, then
+/// The journal encoding of a field table: a count, then each field's name and value. A value is a
+/// type byte followed by its payload:
 ///
-/// | type | | bytes |
+/// | type | value | payload |
 /// | --- | --- | --- |
-/// | 0 | nothing | |
-/// | 1, 2 | no, yes | |
-/// | 3, 4 | an integer of 32 or 64 bits | signed varint |
+/// | 0 | void | |
+/// | 1, 2 | false, true | |
+/// | 3, 4 | a 32-bit or 64-bit integer | signed varint |
 /// | 5 | a double | 8, little-endian |
 /// | 6, 13 | a long string, a byte array | size and bytes |
 /// | 7 | an array | count and values |
@@ -80,8 +80,7 @@ extension [TableField] {
 }
 
 extension RecordReader {
-  /// How deep values are nested at most: as deep as the JSON that they come from, and what dead
-  /// letters add.
+  /// The maximum nesting depth of a value: the JSON limit, plus room for dead-letter headers.
   private static let depthMax = JSON.depthMax + 8
 
   mutating func table(depth: Int = 0) throws(RecordFault) -> FieldTable {

@@ -37,7 +37,7 @@ package enum FieldValue: Equatable, Sendable {
   case double(Double)
   /// `digits` divided by 10 to the power of `scale`.
   case decimal(digits: Int32, scale: UInt8)
-  /// Seconds since 1970.
+  /// Seconds since the Unix epoch.
   case timestamp(UInt64)
   /// Usually UTF-8, but any bytes are allowed.
   case longString([UInt8])
@@ -98,7 +98,7 @@ package enum FieldValue: Equatable, Sendable {
 
 /// Conversions for the prompt and for definitions. JSON has fewer types than AMQP.
 extension FieldValue {
-  /// - Returns: nil for a number that AMQP has no type for.
+  /// - Returns: nil for a number that no AMQP type can represent.
   init?(_ json: JSON) {
     switch json {
     case .null: self = .void
@@ -154,7 +154,7 @@ extension FieldValue {
     }
   }
 
-  /// The value as the prompt shows it.
+  /// The value as displayed at the prompt.
   var shown: Value {
     switch self {
     case .void: .null
@@ -174,7 +174,7 @@ extension FieldValue {
 }
 
 extension Value {
-  /// Text if the bytes are valid UTF-8.
+  /// Creates a text value if the bytes are valid UTF-8, and a binary value otherwise.
   package init(textOrBytes bytes: [UInt8]) {
     self = String(validating: bytes, as: UTF8.self).map { .text($0) } ?? .bytes(bytes)
   }

@@ -1,12 +1,12 @@
-/// A message as it was published. Queues that hold it share it, so it never changes.
+/// A published message. It is immutable, because all queues that hold it share one instance.
 final class Message {
   let exchange: String
   let routingKey: String
-  /// From the headers CC and BCC.
+  /// Additional routing keys from the `CC` and `BCC` headers.
   let otherKeys: [String]
   let properties: MessageProperties
   let body: [UInt8]
-  /// Survives a restart, in a durable queue.
+  /// Whether the message survives a restart when it is in a durable queue.
   let isPersistent: Bool
 
   init(
@@ -22,14 +22,14 @@ final class Message {
   }
 }
 
-/// A message in a queue.
+/// A message together with its per-queue state.
 struct QueuedMessage {
   let message: Message
-  /// Its place: a queue is in the order of these.
+  /// The sequence number, which determines the message's position in the queue.
   var sequence: UInt64
-  /// When it is dead, in milliseconds since 1970; ``never`` if it has no end.
+  /// The expiration time in milliseconds since the Unix epoch, or ``never``.
   var expiry: Int64
-  /// How often it has been handed out and came back.
+  /// The number of times the message has been delivered and requeued.
   var deliveryCount: UInt32 = 0
 
   static let never = Int64.max

@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// The properties of a message: those that were set, by AMQP's names.
+/// The properties that are set on a message, keyed by their AMQP names.
 ///
 /// **Source:** AMQP 0-9-1, class basic.
 package struct MessageProperties: Equatable, Sendable {
-  /// What a property holds.
+  /// The data type of a property.
   package enum Kind: Sendable {
     case text, octet, timestamp, table
   }
 
-  /// In their order on the wire.
+  /// All properties, in wire order.
   package static let kinds: [(name: String, kind: Kind, summary: String)] = [
     ("content_type", .text, "the body's MIME type, such as application/json"),
     ("content_encoding", .text, "the body's encoding, such as gzip"),
@@ -33,8 +33,8 @@ package struct MessageProperties: Equatable, Sendable {
 
   static func kind(of name: String) -> Kind? { kinds.first { $0.name == name }?.kind }
 
-  /// Sets a property that was written as JSON, or as bare text.
-  /// - Throws: `usage` where the property has another type.
+  /// Sets a property from a value that was entered as JSON or as plain text.
+  /// - Throws: a `usage` error if the property is unknown or the value has the wrong type.
   mutating func set(_ name: String, _ value: FieldValue) throws(EngineError) {
     guard let kind = Self.kind(of: name) else {
       throw .usage(
@@ -81,8 +81,8 @@ package struct MessageProperties: Equatable, Sendable {
 
   var isPersistent: Bool { fields[field: "delivery_mode"]?.integer == 2 }
 
-  /// The routing keys in a header (CC, BCC).
-  /// - Returns: nil if the header is no array.
+  /// Returns the routing keys in a `CC` or `BCC` header.
+  /// - Returns: nil if the header is not an array.
   func keys(inHeader name: String) -> [String]? {
     guard let value = headers[field: name] else { return [] }
     guard case .array(let elements) = value else { return nil }

@@ -3,7 +3,7 @@ import Simulation
 /// One end of the connection between two Erlang nodes: messages arrive once and in order for as
 /// long as it is up, and are discarded when it goes down.
 ///
-/// Each end has an epoch, which increases when it gives the connection up. A packet carries the
+/// Each end has an epoch, which increases when it drops the connection. A packet carries the
 /// sender's epoch and the receiver's as the sender last saw it. The connection is up once both are
 /// current, and goes down when the other end's epoch changes.
 struct DistributionLink {
@@ -15,7 +15,7 @@ struct DistributionLink {
     var payload: (number: Int, message: NodeMessage)?
   }
 
-  /// What a packet has caused, in this order.
+  /// The effects of receiving a packet, in the order in which they must be handled.
   struct Arrival {
     var wentDown = false
     var needsReply = false
@@ -36,13 +36,13 @@ struct DistributionLink {
   private var early: [Int: NodeMessage] = [:]
   private var (sentCount, acknowledgedCount, receivedCount) = (0, 0, 0)
   private var owesAcknowledgment = false
-  /// Polls since the oldest unacknowledged message became the oldest.
+  /// The number of polls for which the oldest unacknowledged message has stayed the same.
   private var stalledCount = 0
 
-  /// - Parameter life: how often the node has started.
+  /// - Parameter incarnation: the number of times the node has started.
   init(life: Int) { epoch = life << 32 }
 
-  /// What the other end gets when the operating system closes a dead process's socket.
+  /// The packet that the peer receives when the operating system closes a dead process's socket.
   var closingPacket: Packet { Packet(epoch: epoch + 1) }
 
   mutating func packet(at now: Tick, _ payload: (number: Int, message: NodeMessage)? = nil)
@@ -85,8 +85,8 @@ struct DistributionLink {
     return arrival
   }
 
-  /// Gives the connection up if the other end has been silent for ``tickTime``.
-  /// - Returns: whether it did.
+  /// Drops the connection if the peer has been silent for ``tickTime``.
+  /// - Returns: whether the connection was dropped.
   mutating func expire(at now: Tick) -> Bool {
     guard isUp, now - lastHeard >= Self.tickTime else { return false }
     reset()

@@ -1,13 +1,14 @@
 import QueueEngine
 
-/// What one node sends to another over a ``DistributionLink``. Raft's own messages go directly.
+/// A message between nodes, sent over a ``DistributionLink``. Raft messages bypass the link.
 enum NodeMessage {
-  /// What a node says when its broker meets another one.
+  /// The handshake that a broker sends when it connects to another broker.
   struct Join {
     var boot: Int
-    /// The receiver's boot when they last met.
+    /// The receiver's boot count at the previous handshake.
     var knownBoot: Int?
-    /// Empty if the sender has restarted after a partition, and may have to discard its own.
+    /// The sender's definitions. Empty if it has restarted after a partition and may have to
+    /// discard them.
     var definitions: [CatalogEntry]
     /// The sender's side has kept running since a partition began.
     var hasOutlastedPartition: Bool

@@ -2,7 +2,7 @@ import EngineAPI
 import QueueEngine
 import Topologies
 
-/// `\view queue.replication`: each copy of each queue.
+/// `\view queue.replication`: the replicas of each queue.
 struct QueueReplicationSnapshot: Snapshot {
   /// A classic queue on its home node, or one member of a quorum queue.
   struct Copy: Equatable, Sendable {

@@ -6,14 +6,14 @@ import Topologies
 /// One node's member of a quorum queue: it applies the Raft log to a ``QuorumReplica``, and as the
 /// leader sends the results and deliveries to the clients' nodes.
 final class QuorumMember: RaftStateMachine {
-  /// After this time a proposal is forgotten. Its client sends it again to the next leader.
+  /// A proposal is dropped after this time. Its client resends it to the next leader.
   private static let proposalTimeout = 10 * Ticks.second
 
   let replica: QuorumReplica
   unowned let group: RaftGroup
   private let queue: QueuePlacement
   private weak var node: RabbitNode?
-  /// Whether an entry that the leader appended by itself is not committed yet.
+  /// Whether a maintenance entry that the leader appended is still uncommitted.
   private var isMaintaining = false {
     didSet { node?.maintainingCount += isMaintaining ? 1 : -1 }
   }
@@ -33,7 +33,7 @@ final class QuorumMember: RaftStateMachine {
     return node
   }
 
-  /// The queue was deleted.
+  /// Stops the member after its queue has been deleted.
   func stop() {
     guard let node else { return }
     if isMaintaining { isMaintaining = false }
@@ -49,7 +49,7 @@ final class QuorumMember: RaftStateMachine {
     group.propose(entry, at: node.id, timeout: Self.proposalTimeout) { _ in done() }
   }
 
-  /// As the leader: tells a node so, and sends it the events that it may have missed.
+  /// Announces this member's leadership to a node, and resends events that it may have missed.
   func announce(to receiver: Int) {
     guard let node = leadingNode, node.isConnected(receiver), let raft = group[node.id] else {
       return

@@ -7,7 +7,8 @@ import Topologies
 extension RabbitCluster {
   private static let replicationTopic = "queue.replication"
 
-  /// The queues that any node knows, by name. A classic queue has its counts if its node runs.
+  /// The queues known to any node, sorted by name. A classic queue has message counts only if its
+  /// node is running.
   var queues: [QueueOverview] {
     var found: [String: QueueOverview] = [:]
     for queue in sortedNodes.compactMap(\.broker).flatMap(\.queues)

@@ -12,15 +12,15 @@ import Topologies
 ///
 /// Invariants:
 /// 1. A publish to a quorum queue is confirmed only after a majority of its members has synced it.
-/// 2. A change of definitions is acknowledged after all nodes that are thought to run have it.
+/// 2. A definition change is acknowledged only after all nodes believed to be running have it.
 ///
 /// **Source:** RabbitMQ 3.10: Clustering Guide, Quorum Queues, Clustering and Network Partitions.
 final class RabbitCluster: ClusterModel {
   unowned let cluster: NativeCluster
   let pausesMinority: Bool
-  /// The nodes whose process exists.
+  /// The nodes with a running process.
   private(set) var nodes: [Int: RabbitNode] = [:]
-  /// By queue.
+  /// The Raft group of each quorum queue.
   private var groups: [String: RaftGroup] = [:]
 
   init(_ cluster: NativeCluster) throws(EngineError) {
@@ -79,7 +79,7 @@ final class RabbitCluster: ClusterModel {
     }
     let sorted = groups.sorted { $0.key < $1.key }.map(\.value)
     for group in sorted where group.leader == nil {
-      // Only a member with the most recent log is sure to win.
+      // Only a member with the most up-to-date log is certain to win the election.
       let logs = sortedNodes.compactMap { node in
         group[node.id].map { ($0.log.term(at: $0.log.lastIndex) ?? 0, $0.log.lastIndex, -node.id) }
       }
@@ -123,7 +123,7 @@ final class RabbitCluster: ClusterModel {
 
   func engine(of node: Int) -> (any Engine)? { nodes[node]?.broker?.engine }
 
-  /// Whether no node waits for another one.
+  /// Whether the cluster is idle, with no node waiting for another.
   var isQuiet: Bool {
     nodes.values.allSatisfy { node in
       node.broker?.hasPendingCommands != true
@@ -134,7 +134,8 @@ final class RabbitCluster: ClusterModel {
 
   // MARK: - Quorum queues
 
-  /// Ra has no election timeout, but a failure detector that needs about five seconds.
+  /// Returns a quorum queue's Raft group. Instead of an election timeout, Ra has a failure detector
+  /// that takes about five seconds.
   func group(of queue: QueuePlacement, named name: String) -> RaftGroup {
     if let group = groups[queue.id] { return group }
     let group = RaftGroup(

@@ -5,8 +5,9 @@ import Topologies
 
 /// A client's channel at one node of a ``RabbitCluster``.
 ///
-/// A client that names no node stays where it is until that node stops serving or is cut off from
-/// the larger side. It then reconnects to another node, as a driver with a list of hosts does.
+/// A client that does not specify a node stays connected until its node stops serving or is cut off
+/// from the larger side of a partition. It then reconnects to another node, as a driver with a list
+/// of hosts does.
 final class RabbitConnection: ClusterConnection {
   /// How long a channel waits for a quorum queue to respond.
   private static let quorumTimeout = 30 * Ticks.second
@@ -61,7 +62,7 @@ final class RabbitConnection: ClusterConnection {
       isRemote = true
       return pending.finish(try pending.statement.run(in: session))
     }
-    // A node learns of a partition only when the tick time has passed.
+    // A node detects a partition only after the tick time has passed.
     pending.patience = DistributionLink.tickTime + 15 * Ticks.second
     let target = target
     cluster.deliver(pending, to: target) { [self] () throws(EngineError) in
@@ -70,7 +71,7 @@ final class RabbitConnection: ClusterConnection {
     }
   }
 
-  /// Moves the session to the broker that a node runs now.
+  /// Moves the session to the target node's current broker.
   private func attach(to target: Int) throws(EngineError) {
     guard let current = model.nodes[target]?.broker else { throw RabbitCluster.pausedError(target) }
     guard current !== broker else { return }
@@ -90,8 +91,8 @@ final class RabbitConnection: ClusterConnection {
     }
   }
 
-  /// At the prompt, lets work between the nodes finish first, so that commands typed one after the
-  /// other do not race. A driver gets no such help.
+  /// At the prompt, waits for pending work between nodes first, so that consecutive commands do not
+  /// race. Drivers do not get this delay.
   private func afterSettling(until end: Tick? = nil, _ work: @escaping () -> Void) {
     let network = cluster.network
     let end = end ?? network.now + Self.settlingTime
@@ -99,7 +100,7 @@ final class RabbitConnection: ClusterConnection {
     network.after(Ticks.millisecond, on: node) { [self] in afterSettling(until: end, work) }
   }
 
-  /// - Parameter batchCount: the node's batches of definitions before the statement's first run.
+  /// - Parameter batchCount: the node's count of definition batches before the statement first ran.
   private func run(_ pending: PendingStatement, _ run: QueueRun, since batchCount: Int?) {
     guard !pending.isFinished, let host = model.nodes[node], host.broker === broker else { return }
     let (broker, batchCount) = (broker, batchCount ?? host.definitionBatchCount)
@@ -128,7 +129,7 @@ final class RabbitConnection: ClusterConnection {
     run.onResults = { [weak self, weak run] in
       if let run { self?.run(pending, run, since: count) }
     }
-    // The queue may still hand out a message or add a consumer. Closing the channel undoes that.
+    // The queue may still deliver a message or add a consumer. Closing the channel undoes that.
     pending.onCancel = { [weak self] in self?.closeChannel() }
     guard run.timeoutError != nil else { return }
     cluster.network.after(Self.quorumTimeout, on: node) { [weak run] in

@@ -43,7 +43,7 @@ extension RabbitNode {
     }
   }
 
-  /// The process has died, and its sockets close.
+  /// Closes the node's sockets after its process has died.
   func closeSockets() {
     for (node, peer) in peers.sorted(by: { $0.key < $1.key }) where peer.link.isUp {
       transmit(peer.link.closingPacket, as: "connection closed", to: node)
@@ -116,7 +116,8 @@ extension RabbitNode {
     let isNew = peers[node]?.state == .down
     if isNew {
       let isSplit = peers[node]?.boot == join.boot && join.knownBoot == boot
-      // The reply must name the earlier boot too, so that both nodes come to the same conclusion.
+      // The reply must include the earlier boot count too, so that both nodes reach the same
+      // decision.
       sendJoin(to: node)
       peers[node]?.state = isSplit ? .partitioned : .running
       peers[node]?.boot = join.boot

@@ -40,18 +40,19 @@ extension RabbitNode {
     } catch { throw .device(error) }
   }
 
-  /// Lets each leader on this node append what is due for policies, lost nodes and timers.
+  /// Lets each leader on this node append the entries that are due for policies, lost nodes and
+  /// timers.
   func maintainQuorumQueues() {
     broker?.wakeMilliseconds = nil
     for member in sortedMembers { member.maintain() }
   }
 
-  /// A node has connected, and may have missed a leader's announcement and events.
+  /// Catches up a newly connected node, which may have missed a leader's announcement and events.
   func resumeQuorumQueues(with node: Int) {
     for member in sortedMembers { member.announce(to: node) }
   }
 
-  /// Sends the commands without a result to a leader, which ignores those that it has applied.
+  /// Resends the pending commands to a leader, which ignores any that it has already applied.
   func follow(_ leader: Int, term: Int, of queue: String) {
     guard let broker, term >= leaders[queue]?.term ?? 0,
       let placement = broker.placement(of: queue)

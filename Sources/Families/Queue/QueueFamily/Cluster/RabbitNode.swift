@@ -11,20 +11,20 @@ import Topologies
 /// quorum queue had before the cluster was formed. `partition` has a 1 from a network partition
 /// until all nodes have joined again.
 final class RabbitNode {
-  /// What this node knows about another one.
+  /// This node's view of another node.
   struct Peer {
     enum State {
       case down, running
-      /// It is connected, but both nodes kept running while they were not. They share only quorum
-      /// queues until one of them restarts.
+      /// The peer is connected, but both nodes kept running while they were disconnected. They
+      /// share only quorum queues until one of them restarts.
       case partitioned
     }
 
     var link: DistributionLink
     var state = State.down
-    /// Its boot when it last joined this broker.
+    /// The peer's boot count when it last joined this broker.
     var boot: Int?
-    /// Batches of definitions that it was sent, and that it has stored.
+    /// The number of definition batches sent to the peer, and the number that it has stored.
     var sentCount = 0
     var storedCount = 0
   }
@@ -42,22 +42,22 @@ final class RabbitNode {
   private(set) var broker: NodeBroker?
   private(set) var boot = 0
   private var catalog: NodeLog?
-  /// Whether the node has been in a partition that is not over yet.
+  /// Whether the node has been in a partition that has not fully healed.
   private(set) var hasSeenPartition = false
-  /// The broker has restarted after a partition, and has not met a peer since.
+  /// Whether the broker has restarted after a partition and has not joined a peer since.
   var yieldsDefinitions = false
-  /// The broker has restarted after a partition, and has not adopted a running side's definitions.
-  /// Its own may be out of date, so they must not replace another node's.
+  /// Whether the broker has restarted after a partition and has not adopted a running side's
+  /// definitions. Its own may be out of date, so they must not replace another node's.
   var mayBeOutdated = false
-  /// By queue.
+  /// This node's quorum queue members, keyed by queue ID.
   var members: [String: QuorumMember] = [:]
-  /// By quorum queue: the last leader that announced itself.
+  /// The most recently announced leader of each quorum queue.
   var leaders: [String: (node: Int, term: Int)] = [:]
-  /// Statements that wait until each peer has stored so many batches of definitions.
+  /// Statements waiting for each peer to store a given number of definition batches.
   var definitionWaits: [(counts: [Int: Int], done: () -> Void)] = []
-  /// Batches of definitions that this node has sent.
+  /// The number of definition batches that this node has sent.
   var definitionBatchCount = 0
-  /// Entries that leaders on this node have appended by themselves and that are not committed yet.
+  /// The number of uncommitted maintenance entries that leaders on this node have appended.
   var maintainingCount = 0
 
   var cluster: NativeCluster { model.cluster }
@@ -108,8 +108,8 @@ final class RabbitNode {
     peers = peers.mapValues { Peer(link: $0.link) }
   }
 
-  /// Runs work in the broker, if it is running, and sends what follows from it. After an error the
-  /// node crashes.
+  /// Runs `work` on the broker, if it is running, and sends the resulting output. An error crashes
+  /// the node.
   func perform(_ work: (NodeBroker) throws(EngineError) -> Void) {
     guard let broker else { return }
     cluster.attempt(on: id) { () throws(EngineError) in

@@ -63,7 +63,7 @@ struct AggregationKind {
       "Unknown aggregation type [\(type)]" + (nearest.map { " did you mean [\($0)]?" } ?? ""))
   }
 
-  /// Decides the wording of the error for an unknown option.
+  /// The parsing context, which determines the error message for an unknown option.
   func owner(_ definition: Aggregator.Definition) -> Options.Owner {
     switch definition.type {
     case "filters", "global", "sampler", "nested", "reverse_nested", "children", "parent",

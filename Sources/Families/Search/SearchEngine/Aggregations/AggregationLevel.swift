@@ -5,14 +5,14 @@ struct AggregationLevel {
   typealias Entry = (definition: Aggregator.Definition, compute: Aggregator.Computation)
 
   var aggregations: [Entry] = []
-  /// Each comes after the pipelines whose results it reads.
+  /// The pipeline aggregations in dependency order.
   private(set) var pipelines: [PipelineAggregation] = []
 
   var isEmpty: Bool { aggregations.isEmpty && pipelines.isEmpty }
 
   subscript(name: String) -> Entry? { aggregations.first { $0.definition.name == name } }
 
-  /// Follows a path through bucket aggregations, each of which must have the next one inside.
+  /// Checks that each bucket aggregation in a path contains the next one.
   private func check(_ path: BucketPath) throws(SearchFault) {
     var level = self
     for step in path.steps where !step.hasPrefix("'") {

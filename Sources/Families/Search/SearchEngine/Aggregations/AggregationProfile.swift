@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What an aggregation has taken, with those inside of it.
+/// The profiling data of an aggregation and its sub-aggregations.
 final class AggregationProfile {
   private let name: String
   private let type: String
@@ -14,7 +14,7 @@ final class AggregationProfile {
     self.type = type
   }
 
-  /// An inner aggregation is computed for each bucket, and noted once.
+  /// Returns a sub-aggregation's profile, creating it if needed. All buckets share one profile.
   func child(_ definition: Aggregator.Definition) -> AggregationProfile {
     if let known = children.first(where: { $0.name == definition.name }) { return known }
     let child = AggregationProfile(definition.name, definition.type)
@@ -56,7 +56,7 @@ final class AggregationProfile {
     ]
   }
 
-  /// As Elasticsearch's classes are called.
+  /// The name of the corresponding aggregator class in Elasticsearch.
   private var className: String {
     switch type {
     case "terms":
@@ -68,7 +68,7 @@ final class AggregationProfile {
     }
   }
 
-  /// `DateHistogram` for `date_histogram`.
+  /// Converts `date_histogram` to `DateHistogram`.
   static func camelCase(_ type: String) -> String {
     type.split(separator: "_").map { $0.prefix(1).uppercased() + $0.dropFirst() }.joined()
   }
@@ -88,8 +88,8 @@ final class AggregationProfile {
     return .object(members)
   }
 
-  /// The whole answer to `"profile": true`. Indices are searched one after the other: the time is
-  /// that of all.
+  /// The `profile` section of a response. Indices are searched sequentially, so each one reports
+  /// the total time.
   func json(_ runner: SearchRunner, searchNanoseconds: UInt64) -> JSON {
     let shards = runner.targets.map { target -> JSON in
       let query: JSON = [
@@ -120,7 +120,7 @@ final class AggregationProfile {
 }
 
 extension Plan {
-  /// As Lucene's classes are called.
+  /// The name of the corresponding query class in Lucene.
   var typeName: String {
     switch self {
     case .all: "MatchAllDocsQuery"

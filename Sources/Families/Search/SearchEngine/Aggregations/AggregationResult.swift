@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// The result of an aggregation. Orders and pipelines read it before it becomes JSON.
+/// The result of an aggregation. Bucket ordering and pipelines read it before it becomes JSON.
 struct AggregationResult {
   enum Content {
-    /// Nothing that a path can refer to.
+    /// A result that a bucket path cannot refer to.
     case other
     /// One number, which is not finite if there were no values.
     case value(Double)
@@ -19,7 +19,7 @@ struct AggregationResult {
   let type: String
   /// The members of the response that come before the buckets.
   var members: [JSON.Member]
-  /// The members that come after them.
+  /// The members of the response that come after the buckets.
   var trailingMembers: [JSON.Member] = []
   let content: Content
 
@@ -57,10 +57,10 @@ struct Bucket {
   var name = ""
   /// The members of the response that come before `doc_count`.
   var members: [JSON.Member] = []
-  /// The members that come after it.
+  /// The members of the response that come after `doc_count`.
   var statistics: [JSON.Member] = []
   var count: Int
-  /// Left empty if no sub-aggregation needs them.
+  /// The bucket's documents; empty if no sub-aggregation needs them.
   var documents: [FoundDocuments] = []
   var results: [AggregationResult] = []
 

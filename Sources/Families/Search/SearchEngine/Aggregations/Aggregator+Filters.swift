@@ -117,7 +117,7 @@ extension Aggregator {
     return all
   }
 
-  /// The same with their nested objects.
+  /// All documents of the searched indices, including their nested objects.
   func allObjects() throws(SearchFault) -> [FoundDocuments] {
     try allDocuments().map { part in
       var part = part

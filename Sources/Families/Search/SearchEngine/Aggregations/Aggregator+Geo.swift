@@ -28,7 +28,7 @@ extension Aggregator {
       }
     }
 
-    /// The shortest geohash whose cells have a diagonal of at most a distance.
+    /// The shortest geohash length whose cell diagonal is at most `meters`.
     private static func geohashLength(_ meters: Double) -> Int {
       let (equator, meridian) = (40_075_016.685, 19_970_326.371)
       let width = meters / (1 + (meridian / equator) * (meridian / equator)).squareRoot()

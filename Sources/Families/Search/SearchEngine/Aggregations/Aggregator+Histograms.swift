@@ -151,7 +151,7 @@ extension Aggregator {
     }
   }
 
-  // Intervals that follow the data.
+  // A bucket of `variable_width_histogram`, whose bounds adapt to the data.
 
   private struct Cluster {
     var min: Double

@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Sums, averages and counts.
 extension Aggregator {
-  /// Reads the options that name an aggregation's numbers.
+  /// Reads the options that specify an aggregation's numeric values.
   func numberSource(_ definition: Definition, _ options: Options) throws(SearchFault) -> ValueSource
   {
     try ValueSource(options, ValueSource.numbers, for: definition.type, self)
@@ -68,7 +68,7 @@ extension Aggregator {
     {
       throw fault
     }
-    // The count is exact at any size.
+    // The count is always exact, so the threshold is only validated.
     guard try options.long("precision_threshold") ?? 0 >= 0 else {
       throw options.fault("precisionThreshold", "must be greater than or equal to 0")
     }

@@ -135,7 +135,8 @@ enum Percentiles {
   }
 }
 
-/// Values in a histogram whose intervals grow with them, which keeps a fixed number of digits.
+/// A histogram whose interval width grows with the values, which preserves a fixed number of
+/// significant digits.
 ///
 /// **Source:** Tene, HdrHistogram. An interval is represented by its highest value.
 private struct HDRHistogram {

@@ -33,9 +33,9 @@ extension Aggregator {
   }
 
   /// - Parameters:
-  ///   - value: converts a document's value to what the bounds measure. Except for points, it
-  ///     keeps the order of values.
-  ///   - bound: writes `from` or `to`.
+  ///   - value: converts a document's value to the quantity that the bounds apply to. It preserves
+  ///     order, except for points.
+  ///   - bound: formats the `from` or `to` member of a bucket.
   private func computation(
     _ ranges: [KeyRange], _ source: ValueSource, _ definition: Definition, _ options: Options,
     value: @escaping (BucketKey) -> BucketKey = { $0 },
@@ -92,7 +92,7 @@ extension Aggregator {
     return ranges.sorted { ends($0) < ends($1) }
   }
 
-  /// `range` and `date_range`
+  /// The `range` and `date_range` aggregations.
   func range(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
     let isDate = definition.type == "date_range"
     let source = try ValueSource(

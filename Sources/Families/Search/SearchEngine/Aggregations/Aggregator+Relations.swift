@@ -56,7 +56,7 @@ extension Aggregator {
     }
   }
 
-  /// `children` and `parent`. For both, `type` is the name of the child relation.
+  /// The `children` and `parent` aggregations. For both, `type` is the name of the child relation.
   func join(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
     guard let child = try options.text("type") else {
       throw .parsing(

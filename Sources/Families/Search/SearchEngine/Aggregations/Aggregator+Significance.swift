@@ -4,11 +4,11 @@ import EngineAPI
 extension Aggregator {
   private typealias Counts = [BucketKey: Int]
 
-  /// The options that both aggregations have.
+  /// The options shared by `significant_terms` and `significant_text`.
   private struct SignificanceOptions {
     let limits: TermLimits
     let significance: Significance
-    /// Nil for all documents.
+    /// The background set; nil for all documents.
     let background: [FoundDocuments]?
     let backgroundSize: Int
 
@@ -161,7 +161,7 @@ extension Aggregator {
   }
 }
 
-/// Finds sequences of words that were seen before, such as boilerplate and quotations.
+/// Detects repeated word sequences, such as boilerplate and quotations.
 private struct CopiedWords {
   /// A repeated sequence of this length counts as a copy.
   static let sequenceLength = 6

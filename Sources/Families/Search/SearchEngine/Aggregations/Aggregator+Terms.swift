@@ -70,7 +70,7 @@ extension Aggregator {
     return sums
   }
 
-  /// Gives buckets their documents.
+  /// Assigns the matching documents to each bucket.
   func collect(_ buckets: inout [Bucket], _ source: ValueSource, _ found: [FoundDocuments])
     throws(SearchFault)
   {
@@ -102,7 +102,7 @@ extension Aggregator {
       let total = buckets.reduce(0) { $0 + $1.count }
       if order.needsDocuments { try collect(&buckets, source, found) }
       buckets = try order.sorted(buckets, countMax: limits.shardSize)
-      // Terms that `min_doc_count` removes are not counted among the others.
+      // Terms removed by `min_doc_count` do not count toward `sum_other_doc_count`.
       let rare = buckets.filter { $0.count < limits.countMin }
       buckets = Array(buckets.filter { $0.count >= limits.countMin }.prefix(limits.size))
       let otherCount = (rare + buckets).reduce(total) { $0 - $1.count }
@@ -125,7 +125,7 @@ extension Aggregator {
     guard countMax <= 100 else {
       throw options.fault("max_doc_count", "must be smallerthan 100in [\(definition.name)]")
     }
-    // The counts are exact.
+    // Counts are always exact, so `precision` is only validated.
     guard try options.double("precision") ?? 1 >= 0.00001 else {
       throw options.fault("precision", "must be greater than 0.00001")
     }

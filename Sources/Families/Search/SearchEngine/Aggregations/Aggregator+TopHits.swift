@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The first documents of a bucket in some order.
+/// Aggregations that return the top documents of a bucket.
 extension Aggregator {
   /// The first documents in the order of `keys`, or by score if there are none.
   /// - Parameter tracksScores: whether scores are needed even if the order does not use them.
@@ -17,7 +17,7 @@ extension Aggregator {
       let scores = try runner.matches(in: part)
       var matches = Matches(part.documents)
       if keys.isEmpty || tracksScores || sorters.contains(where: { $0.orderKey == nil }) {
-        // A nested object has the score of its document.
+        // A nested object inherits the score of its root document.
         matches = matches.mapScores { document, _ in
           scores.score(of: segment.roots[Int(document)]) ?? 0
         }

@@ -15,13 +15,13 @@ struct Aggregator {
 
   typealias Computation = ([FoundDocuments]) throws(SearchFault) -> AggregationResult
 
-  /// An aggregation as a request describes it.
+  /// An aggregation as defined in a request.
   struct Definition {
     let name: String
     let type: String
     let options: JSON
     let meta: JSON?
-    /// The names and types of the aggregations around it, outermost first.
+    /// The names and types of the enclosing aggregations, outermost first.
     let ancestors: [(name: String, type: String)]
     var inner = AggregationLevel()
   }
@@ -30,7 +30,7 @@ struct Aggregator {
     try results(of: level(json, below: []), found).map { $0.member(hasTypedNames: hasTypedNames) }
   }
 
-  // Reading the request.
+  // Request parsing.
 
   private func level(_ json: JSON?, below ancestors: [(name: String, type: String)])
     throws(SearchFault) -> AggregationLevel
@@ -102,7 +102,7 @@ struct Aggregator {
     }
   }
 
-  // Computing.
+  // Result computation.
 
   private func results(of level: AggregationLevel, _ found: [FoundDocuments]) throws(SearchFault)
     -> [AggregationResult]
@@ -162,7 +162,7 @@ struct Aggregator {
 }
 
 extension SearchFault {
-  /// An aggregation that is well formed but cannot be computed.
+  /// The error for an aggregation that is well formed but cannot be computed.
   static func aggregation(_ reason: String) -> SearchFault {
     SearchFault("aggregation_execution_exception", reason, status: 500)
   }

@@ -26,7 +26,7 @@ enum BucketKey: Hashable, Comparable {
     }
   }
 
-  /// The `key` of a bucket: a number stays one, whatever the format.
+  /// The `key` of a bucket. A numeric key stays numeric regardless of the format.
   func json(_ format: ValueFormat) -> JSON {
     switch self {
     case .int(let value): .int(value)
@@ -35,7 +35,7 @@ enum BucketKey: Hashable, Comparable {
     }
   }
 
-  /// Uses Elasticsearch's hash functions, so that each partition has the same terms as there.
+  /// Uses Elasticsearch's hash functions, so that terms fall into the same partitions.
   func partition(of count: Int) -> Int {
     let hash: Int
     if case .term(let bytes) = self {

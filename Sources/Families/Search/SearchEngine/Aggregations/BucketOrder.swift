@@ -10,7 +10,7 @@ struct BucketOrder {
   private var criteria: [(criterion: Criterion, isDescending: Bool)] = []
   private let aggregator: Aggregator
 
-  /// - Parameter standard: the order if the request has none.
+  /// - Parameter defaultOrder: the order to use if the request has none.
   init(
     _ options: Options, standard: JSON, _ definition: Aggregator.Definition,
     _ aggregator: Aggregator
@@ -43,7 +43,7 @@ struct BucketOrder {
         "The provided aggregation [\(path.first)] either does not exist, or is a pipeline "
           + "aggregation and cannot be used to sort the buckets.")
     }
-    // An empty bucket shows whether the path leads to a number.
+    // Evaluate the path on an empty bucket to check that it resolves to a number.
     var empty = Bucket(documents: [])
     empty.results = [try aggregator.result(of: entry, [])]
     guard AggregationKind.all[entry.definition.type]?.shape != .buckets,
@@ -57,7 +57,7 @@ struct BucketOrder {
     return .metric(path, entry)
   }
 
-  /// Whether the buckets must have their documents to be sorted.
+  /// Whether sorting needs the buckets' documents.
   var needsDocuments: Bool {
     criteria.contains { if case .metric = $0.criterion { true } else { false } }
   }
@@ -67,7 +67,7 @@ struct BucketOrder {
   /// The first buckets in this order.
   /// - Parameter buckets: in the order of their keys.
   func sorted(_ buckets: [Bucket], countMax: Int = .max) throws(SearchFault) -> [Bucket] {
-    // An empty column stands for the key.
+    // An empty column means sorting by key.
     let columns = try criteria.map { (entry) throws(SearchFault) in
       (values: try values(entry.criterion, buckets), isDescending: entry.isDescending)
     }
@@ -78,7 +78,7 @@ struct BucketOrder {
       }
       return a < b
     }
-    // Candidates are cut down to the best whenever there are twice as many as wanted.
+    // Whenever the candidates reach twice the limit, keep only the best half.
     var (order, worst): ([Int], Int?) = ([], nil)
     for index in buckets.indices where worst.map({ precedes(index, $0) }) ?? true {
       order.append(index)

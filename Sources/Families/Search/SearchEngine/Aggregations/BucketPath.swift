@@ -28,14 +28,15 @@ struct BucketPath {
 
   var first: String { steps.first ?? "" }
 
-  /// The path inside the buckets of its first aggregation.
+  /// The rest of the path, relative to the buckets of its first aggregation.
   var inner: BucketPath {
     var path = self
     path.steps = Array(steps.dropFirst())
     return path
   }
 
-  /// - Parameter countsBuckets: in an `order`, a single-bucket aggregation stands for its count.
+  /// - Parameter countsBuckets: whether a single-bucket aggregation evaluates to its document
+  ///   count, as in an `order`.
   /// - Returns: nil if the bucket lacks the result, as the first one lacks a derivative.
   func value(in bucket: Bucket, countsBuckets: Bool = false) throws(SearchFault) -> Double? {
     try value(steps[...], in: bucket, countsBuckets)

@@ -3,7 +3,7 @@ import EngineAPI
 /// The composite keys of all documents in a segment, in order, each with its documents. A page of a
 /// `composite` aggregation is a binary search and a short scan in it.
 struct CompositeIndex {
-  /// Everything that an index depends on.
+  /// The cache key: all inputs that a composite index depends on.
   struct Key: Equatable {
     /// The `sources` of the request.
     var sources: JSON
@@ -13,26 +13,26 @@ struct CompositeIndex {
 
   struct Source {
     var column: OrdinalColumn
-    /// An integer in the order of an ordinal's bucket, equal for ordinals in the same bucket.
+    /// Maps an ordinal to its bucket's sort rank. Ordinals in the same bucket have equal ranks.
     var rank: (Int) -> Int64
     var isDescending: Bool
-    /// Nil if documents without a value are left out.
+    /// Whether documents without a value sort first; nil if they are omitted.
     var isMissingFirst: Bool?
   }
 
   /// For each source, an ordinal in each key's bucket.
   private(set) var ordinals: [[UInt32]] = []
-  /// Where the documents of each key begin; one more than there are keys.
+  /// The offset of each key's first entry in `documents`, plus a final end offset.
   private var starts: [UInt32] = []
   private var documents: [UInt32] = []
   private let documentCount: Int
 
   var count: Int { starts.count - 1 }
 
-  /// The first keys from a position on that any of the matches have, with those matches.
+  /// Returns the first `size` keys from `start` that have matching documents, with those documents.
   func page(of matches: [UInt32], from start: Int, size: Int) -> [(Int, [UInt32])] {
     var page: [(Int, [UInt32])] = []
-    // Binary searches find the matches until they have cost as much as a bitmap does.
+    // Use binary search until its total cost reaches that of building a bitmap.
     var bits: DocumentBits?
     for key in start..<count {
       if bits == nil, Int(starts[key + 1] - starts[start]) > matches.count / 16 {

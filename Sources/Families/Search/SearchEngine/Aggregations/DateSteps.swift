@@ -72,7 +72,7 @@ struct DateSteps {
     unshiftedStart(of: Instant.nearest(milliseconds) - offset) + offset
   }
 
-  /// The same as if there were no `offset`, which is how bounds are rounded.
+  /// Like ``start(of:)``, but ignoring `offset`. Bounds are rounded this way.
   func unshiftedStart(of milliseconds: Int64) -> Int64 {
     let time = Instant.nearest(milliseconds)
     let east = millisecondsEast(at: time)
@@ -86,7 +86,7 @@ struct DateSteps {
     }
     if case .fixed = zone { return local - east }
     if !startsAtMidnight, millisecondsEast(at: local - east) == east { return local - east }
-    // The offsets of the days before and after are those on both sides of a change.
+    // The UTC offsets a day earlier and a day later cover both sides of a time zone transition.
     let offsets = [local - 86_400_000, local + 86_400_000].map(millisecondsEast)
     let valid = offsets.filter { millisecondsEast(at: local - $0) == $0 }.map { local - $0 }
     if let first = valid.first {
@@ -113,7 +113,7 @@ struct DateSteps {
       case .fixed(let length): length
       case .unit(let unit): unit.averageMilliseconds
       }
-    // Steps of half an interval skip none, although intervals differ in length.
+    // Intervals differ in length, so step by half an interval to avoid skipping one.
     let stride = max(1, average / 2)
     var (starts, time) = ([first], first)
     while let previous = starts.last, previous < last, starts.count < countMax ?? .max {

@@ -42,7 +42,7 @@ struct DecimalPattern {
     if halves.count == 2 { exponentDigitCount = halves[1].count }
   }
 
-  /// Reads up to a semicolon.
+  /// Parses a subpattern, up to the next semicolon.
   private mutating func section(_ rest: inout Substring) -> (String, String, String) {
     var (prefix, number, suffix, isQuoted) = ("", "", "", false)
     while let character = rest.popFirst() {

@@ -1,13 +1,13 @@
-/// Documents of a segment, for aggregations.
+/// The matching documents of one segment, as input to aggregations.
 struct FoundDocuments {
   let target: Int
   let reader: SegmentReader
   let index: SearchIndex
-  /// In ascending order.
+  /// Document numbers in ascending order.
   var documents: [UInt32]
 }
 
-/// Documents of a segment by what they have in common, each once in a group.
+/// A segment's documents grouped by key. A document occurs at most once per group.
 struct DocumentGroups<Key: Hashable> {
   private var slots: [Key: Int] = [:]
   fileprivate var keys: [Key] = []
@@ -15,7 +15,7 @@ struct DocumentGroups<Key: Hashable> {
 
   var counts: [(key: Key, count: Int)] { zip(keys, lists).map { ($0, $1.count) } }
 
-  /// The number of a key's group, which saves hashing the key for each document.
+  /// The index of a key's group. Reusing it avoids hashing the key for each document.
   mutating func slot(for key: Key) -> Int {
     if let slot = slots[key] { return slot }
     slots[key] = keys.count
@@ -24,7 +24,7 @@ struct DocumentGroups<Key: Hashable> {
     return keys.count - 1
   }
 
-  /// - Parameter document: not before those that are there.
+  /// - Parameter document: must not be less than any document already in the group.
   mutating func add(_ document: UInt32, toSlot slot: Int) {
     if lists[slot].last != document { lists[slot].append(document) }
   }
@@ -40,8 +40,8 @@ struct DocumentGroups<Key: Hashable> {
 extension [FoundDocuments] {
   var documentCount: Int { reduce(0) { $0 + $1.documents.count } }
 
-  /// Documents of all segments by their keys.
-  /// - Parameter sort: puts the documents of a segment into groups.
+  /// Groups the documents of all segments by key.
+  /// - Parameter sort: assigns the documents of one segment to groups.
   func grouped<Key: Hashable>(
     _ sort: (FoundDocuments, inout DocumentGroups<Key>) throws(SearchFault) -> Void
   ) throws(SearchFault) -> [Key: [FoundDocuments]] {

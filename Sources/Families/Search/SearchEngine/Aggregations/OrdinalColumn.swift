@@ -6,7 +6,7 @@ import EngineAPI
 /// distinct value instead of once for each document.
 ///
 /// 1. Keys ascend with their ordinals. Neighbors can be equal, as times in one millisecond are.
-/// 2. The ordinal ``count`` stands for the lack of a value.
+/// 2. The ordinal ``count`` represents a missing value.
 struct OrdinalColumn {
   let ordinals: ValueColumn<UInt32>
   /// The number of distinct values.
@@ -21,13 +21,14 @@ struct OrdinalColumn {
 
   private var missingOrdinal: UInt32? { missing == nil ? nil : UInt32(count) }
 
-  /// Whether a table with an entry for each ordinal is cheap for so many documents.
+  /// Whether a table with one entry per ordinal is cheap relative to `documentCount`.
   func isDense(for documentCount: Int) -> Bool { count <= 64 * documentCount }
 
   /// The number of documents with each key. A key can be listed more than once.
   func counts(of documents: [UInt32]) -> [(key: BucketKey, count: Int)] {
     guard !hasRepeats else { return groups(of: documents, isMonotonic: false) { $0 }.counts }
-    // Neighbors often have the same ordinal. Four counters for each let their increments overlap.
+    // Adjacent documents often share an ordinal. Four counters per ordinal let the CPU overlap the
+    // increments.
     let (size, laneCount) = (count + 1, count < 4096 ? 4 : 1)
     var counts = [UInt32](repeating: 0, count: size * laneCount)
     counts.withUnsafeMutableBufferPointer { counts in
@@ -76,7 +77,7 @@ struct OrdinalColumn {
     return groups
   }
 
-  /// Those of some documents that have an ordinal in a range.
+  /// Returns the documents that have an ordinal in `range`.
   /// - Parameter includesMissing: whether documents without a value are included.
   func filter(_ documents: [UInt32], in range: Range<Int>, includesMissing: Bool) -> [UInt32] {
     var (found, last) = ([UInt32](), UInt32.max)

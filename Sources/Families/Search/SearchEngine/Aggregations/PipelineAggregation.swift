@@ -19,7 +19,7 @@ struct PipelineAggregation {
     "avg_bucket", "sum_bucket", "min_bucket", "max_bucket", "stats_bucket", "extended_stats_bucket",
     "percentiles_bucket",
   ]
-  /// These need buckets at regular intervals.
+  /// The pipeline types that need buckets at regular intervals.
   private static let series = [
     "derivative", "cumulative_sum", "serial_diff", "moving_avg", "moving_fn",
   ]
@@ -27,7 +27,7 @@ struct PipelineAggregation {
 
   private let definition: Aggregator.Definition
   private let action: Action
-  /// The results that it reads.
+  /// The paths of the results that the pipeline reads.
   let paths: [BucketPath]
 
   var name: String { definition.name }
@@ -61,7 +61,7 @@ struct PipelineAggregation {
     }
   }
 
-  /// - Throws: if the pipeline cannot be used where it is.
+  /// - Throws: if the pipeline is not allowed at this level.
   func check(in level: AggregationLevel) throws(SearchFault) {
     let subject = "\(definition.type) aggregation [\(name)]"
     if case .sibling(let input, _) = action {
@@ -94,7 +94,7 @@ struct PipelineAggregation {
     }
   }
 
-  /// - Throws: if the pipeline needs the empty buckets that its histogram leaves out.
+  /// - Throws: if the pipeline needs the empty buckets that its histogram omits.
   func checkSparseParent() throws(SearchFault) {
     guard Self.series.contains(definition.type) else { return }
     throw .validation(

@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Pipelines that treat the buckets of a histogram as a time series.
 extension PipelineReader {
-  /// Gives each bucket a result, or nil, from the values of all buckets.
+  /// Computes an optional result for each bucket from the values of all buckets.
   private typealias Series = ([Double?], [Bucket]) throws(SearchFault) -> [AggregationResult?]
 
   func series() throws(SearchFault) -> Parent {

@@ -82,7 +82,7 @@ struct PipelineReader {
 
   // Parent pipelines.
 
-  /// `bucket_script` and `bucket_selector`
+  /// The `bucket_script` and `bucket_selector` pipelines.
   func script() throws(SearchFault) -> Parent {
     let (policy, isSelector) = (try gapPolicy(), definition.type == "bucket_selector")
     let format = isSelector ? .raw : try ValueFormat(numbers: options)
@@ -102,7 +102,7 @@ struct PipelineReader {
         let value = try input.value(in: bucket)
         if !isSelector, policy != .insertZeros, value?.isNaN ?? true { return .null }
         parameters[name] = value.map { .double($0) } ?? .null
-        // The `expression` language has the paths as variables.
+        // The `expression` language exposes the paths as variables.
         variables[name] = parameters[name]
       }
       return try script.run(variables, parameters: parameters)
@@ -127,7 +127,7 @@ struct PipelineReader {
     throw .illegalArgument("the script of a pipeline aggregation must return a number")
   }
 
-  /// The paths of a script by the names that it uses for them.
+  /// The script's bucket paths, keyed by variable name.
   private func variables() throws(SearchFault) -> [JSON.Member] {
     switch options.json("buckets_path") {
     case nil: throw missingPath

@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// What a query has found in the segments of an index so far.
+/// A query's compiled plan and its cached matches in the segments of one index.
 struct KnownMatches {
-  /// Which query of which index.
+  /// Identifies a query and the index that it runs on.
   struct Key: Hashable {
-    /// As it is written; nil for that of the search.
+    /// The serialized query; nil for the main query of the search.
     var query: String?
     var target: Int
   }
 
-  /// Where it was looked: in which segment, and in the objects of which path.
+  /// A segment, and the nested path that the query ran in.
   struct Place: Hashable {
     var segment: Int
     var scope: String?
@@ -19,11 +19,10 @@ struct KnownMatches {
   var matches: [Place: Matches] = [:]
 }
 
-/// What aggregations ask of segments. They do so for each bucket, and get what was found for the
-/// first.
+/// Runs queries for aggregations. Matches are cached, because each bucket repeats the same query.
 extension SearchRunner {
-  /// What a query finds in the segment of some documents.
-  /// - Parameter query: nil for that of the search.
+  /// Returns a query's matches in the segment that contains `part`.
+  /// - Parameter query: nil for the main query of the search.
   func matches(of query: JSON? = nil, in part: FoundDocuments) throws(SearchFault) -> Matches {
     let key = KnownMatches.Key(query: query?.serialized(), target: part.target)
     let segment = part.reader.segment

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// How unusual it is that a value stands in so many of the found documents.
+/// Scores how unusual a term's frequency in the foreground set is, relative to the background set.
 ///
 /// **Source:** Elasticsearch documentation, "Significant terms aggregation", and Manning et al.,
 /// *Introduction to Information Retrieval*, 13.5.
@@ -15,7 +15,7 @@ struct Significance {
 
   private let measure: Measure
   private let includesNegatives: Bool
-  /// What is found is among the documents that it is compared with.
+  /// Whether the background set contains the foreground set (`background_is_superset`).
   private let isInBackground: Bool
 
   init(_ options: Options) throws(SearchFault) {
@@ -33,7 +33,7 @@ struct Significance {
     }
   }
 
-  /// - Returns: 0 or less for what is usual.
+  /// - Returns: 0 or less for a term that is not significant.
   func score(_ count: Int, of found: Int, background: Int, of all: Int) -> Double {
     let (own, found, all) = (Double(count), Double(found), Double(all))
     let background = Double(background)
@@ -61,7 +61,8 @@ struct Significance {
     isInBackground ? all - found : all
   }
 
-  /// By the four numbers of documents with and without the value, found and not.
+  /// Scores the 2×2 contingency table of documents with and without the term, inside and outside
+  /// the foreground set.
   private func score(_ own: Double, _ found: Double, _ other: Double, _ rest: Double) -> Double {
     guard includesNegatives || own / found >= other / rest else { return 0 }
     let (with, size) = (own + other, found + rest)

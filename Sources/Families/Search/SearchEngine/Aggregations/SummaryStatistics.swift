@@ -7,7 +7,7 @@ struct SummaryStatistics {
 
   private let count: Int
   private let basic: Named
-  /// Empty for `stats`.
+  /// The dispersion statistics of `extended_stats`; empty for `stats`.
   private var spread: Named = []
   private var bounds: Named = []
 

@@ -7,7 +7,7 @@ struct TermSelection {
   private var include: Test?
   private var exclude: Test?
 
-  /// - Parameter source: nil for the words of a text.
+  /// - Parameter source: nil if the terms come from analyzed text.
   /// - Returns: nil if neither option is given.
   init?(_ options: Options, _ source: ValueSource?, _ name: String, _ context: SearchContext)
     throws(SearchFault)

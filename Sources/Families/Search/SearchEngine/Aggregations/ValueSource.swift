@@ -100,7 +100,7 @@ struct ValueSource {
     return kind == .boolean ? .boolean : kind == .ip ? .ip : .raw
   }
 
-  /// Whether its values are those of a field and nothing else.
+  /// Whether the values come directly from a field, with no script or `missing` value.
   var isPlainField: Bool { script == nil && missing == nil }
   /// Whether no document can have a value.
   var isUnmapped: Bool { field == nil && missing == nil && (name != nil || script == nil) }
@@ -125,7 +125,7 @@ struct ValueSource {
     }
   }
 
-  /// Gives a number the representation that the source's own numbers have.
+  /// Converts a number to the source's numeric representation, integer or double.
   func normalized(_ key: BucketKey) -> BucketKey {
     guard isNumeric, let number = key.number else { return key }
     return isFloating ? .double(number) : .int(key.integer ?? 0)
@@ -163,7 +163,7 @@ struct ValueSource {
   private func append(_ column: FieldIndex, _ document: UInt32, to keys: inout [BucketKey]) {
     if let numbers = column.numbers?[document] {
       guard kind != .range else {
-        // Only histograms look into a range; other aggregations count it as one opaque value.
+        // Only histograms use a range's bounds; other aggregations count it as one opaque value.
         for index in stride(from: numbers.startIndex, to: numbers.endIndex - 1, by: 2) {
           keys.append(.term(Array("\(numbers[index]) \(numbers[index + 1])".utf8)))
         }
@@ -180,7 +180,8 @@ struct ValueSource {
       ? .double(Self.number(stored, field)) : .int(Self.milliseconds(stored, field))
   }
 
-  /// Nil if the values come from a script, are ranges or points, or have no column in the segment.
+  /// The values as ordinals; nil if they come from a script, are ranges or points, or have no
+  /// column in the segment.
   func ordinals(in part: FoundDocuments) throws(SearchFault) -> OrdinalColumn? {
     guard script == nil, kind != .range, kind != .point, let column = column(in: part) else {
       return nil

@@ -26,8 +26,8 @@ enum ASCIIFolding {
     return table
   }
 
-  /// The characters that neither their decompositions nor their names explain. A few change
-  /// their case, as they do in Lucene.
+  /// Foldings that cannot be derived from a character's decomposition or name. A few change case,
+  /// as they do in Lucene.
   private static let exceptions: [Unicode.Scalar: String] = {
     let groups = """
       ß:ss ẞ:SS æǣǽ:ae ÆǢǼ:AE œ:oe Œ:OE ð:d Ð:D þ:th Þ:TH ŋ:n Ŋ:N ĸ:q ŉ:n əɘɛɜɝɞʚ:e ə:a Ə:A ǝ:e Ǝ:E

@@ -2,8 +2,8 @@ import Core
 
 /// The `uax_url_email` tokenizer: the standard tokens, with URLs and email addresses kept whole.
 ///
-/// **Differs:** Lucene knows all of IANA's top-level domains. Without a scheme, only the country
-/// codes and the common generic domains are recognized here.
+/// **Differs:** Lucene recognizes all of IANA's top-level domains. Without a scheme, only the
+/// country codes and the common generic domains are recognized here.
 struct AddressTokens {
   private let text: UnsafeBufferPointer<UInt8>
 
@@ -12,7 +12,7 @@ struct AddressTokens {
       let scanner = AddressTokens(text: text)
       var consumed = 0
       func emit(_ word: Range<Int>) {
-        // The address may start with punctuation that is no part of a word, as in `+1@a.com`.
+        // The address may start with punctuation that is not part of a word, as in `+1@a.com`.
         var start = word.lowerBound
         while start > consumed, word.lowerBound - start < 64, Self.isLocal(text[start - 1]) {
           start -= 1
@@ -41,7 +41,7 @@ struct AddressTokens {
     }
   }
 
-  /// Most words are followed by a space and have no dot.
+  /// A quick check for a possible address. Most words are followed by a space and have no dot.
   private func mayStart(_ word: Range<Int>) -> Bool {
     word.upperBound < text.count && text[word.upperBound] > 0x20 || text[word].contains(0x2E)
   }

@@ -2,10 +2,10 @@ import EngineAPI
 
 /// Charges the work of an analyzer to a statement's budget.
 ///
-/// A tokenizer or filter asks before it adds a token, and returns early once the meter refuses. Its
-/// output is incomplete then, so the caller must call ``check()`` before using it.
+/// A tokenizer or filter reserves memory before it adds a token, and returns early if that fails.
+/// Its output is then incomplete, so the caller must call ``check()`` before using it.
 final class AnalysisMeter {
-  /// A token in an array that may double, and the allocation for its bytes.
+  /// The estimated cost of a token: two array slots, to allow for growth, and its heap allocation.
   private static let tokenSizeBytes = 2 * MemoryLayout<AnalyzedToken>.stride + 48
 
   let budget: StatementBudget?
@@ -13,14 +13,14 @@ final class AnalysisMeter {
   private var fault: SearchFault?
 
   /// - Parameters:
-  ///   - budget: nil for stored documents, which are never refused.
+  ///   - budget: nil for stored documents, which are never rejected.
   ///   - sizeBytesMax: a fixed limit, for work that has no budget.
   init(_ budget: StatementBudget?, sizeBytesMax: Int = .max) {
     self.budget = budget
     remainingBytes = sizeBytesMax
   }
 
-  /// - Returns: whether so many more bytes may be allocated.
+  /// - Returns: whether another `sizeBytes` may be allocated.
   func take(_ sizeBytes: Int) -> Bool {
     guard fault == nil else { return false }
     remainingBytes -= sizeBytes
@@ -46,7 +46,7 @@ final class AnalysisMeter {
     return true
   }
 
-  /// - Throws: the reason why analysis had to stop, if it had to.
+  /// - Throws: the error that stopped the analysis, if any.
   func check() throws(SearchFault) {
     if let fault { throw fault }
   }

@@ -5,16 +5,17 @@ import EngineAPI
 ///     "analysis": {"analyzer": {"my": {"tokenizer": "standard", "filter": ["lowercase"]}}}
 ///
 /// Elasticsearch accepts unknown keys in these definitions, and so does Loupe. Every option that
-/// Elasticsearch knows is honored or refused.
+/// Elasticsearch supports is either honored or rejected.
 final class AnalysisRegistry {
   private let settings: JSON
   private let limits: [JSON.Member]
   /// The definitions that are checked strictly. The others were accepted earlier.
   private let newSettings: JSON
   private var analyzers: [String: Analyzer] = [:]
-  /// The filters that are being made, so that none is made of itself.
+  /// The filters under construction, used to detect cyclic definitions.
   private var openFilters: Set<String> = []
-  /// The number of filters inside the outermost open one; nested ones multiply.
+  /// The number of filters inside the outermost one under construction. Nesting multiplies the
+  /// count.
   private var innerFilterCount = 0
 
   /// Components of Elasticsearch and its plugins that Loupe does not have.
@@ -25,8 +26,8 @@ final class AnalysisRegistry {
   private static let pluginPrefixes = ["icu_", "kuromoji_", "nori_", "smartcn_", "polish_"]
 
   /// - Parameters:
-  ///   - index: the settings of an index, below `index`.
-  ///   - isStored: the settings were accepted earlier, possibly by another release.
+  ///   - index: the settings under the `index` key.
+  ///   - isStored: whether the settings were accepted earlier, possibly by another release.
   convenience init(_ index: JSON = .object([]), isStored: Bool = false) throws(SearchFault) {
     try self.init(index, new: isStored ? .null : index)
   }
@@ -94,7 +95,7 @@ final class AnalysisRegistry {
     return analyzer
   }
 
-  /// The analyzer of fields whose mappings name none.
+  /// The default analyzer, for fields whose mapping does not specify one.
   func standard(forSearch: Bool) throws(SearchFault) -> Analyzer {
     let own = settings["analyzer"]
     if forSearch, own?["default_search"] != nil { return try analyzer("default_search") }
@@ -119,7 +120,7 @@ final class AnalysisRegistry {
       positionGap: options.int("position_increment_gap", from: 0))
   }
 
-  /// An analyzer of components, each a name or a definition.
+  /// Builds an analyzer from components, each given by name or by an inline definition.
   /// - Parameter tokenizer: nil for a normalizer, which keeps a value whole.
   func analyzer(
     _ name: String, _ tokenizer: JSON?, filters: [JSON], characterFilters: [JSON],
@@ -235,7 +236,7 @@ final class AnalysisRegistry {
     return CharacterFilter(name: name, apply: change)
   }
 
-  /// Filters that follow the stages of an analyzer.
+  /// Builds the token filters that follow the stages of `start`.
   private func chain(_ list: [JSON], after start: Analyzer) throws(SearchFault) -> [TokenFilter] {
     var (filters, before) = ([TokenFilter](), start)
     for json in list {
@@ -281,7 +282,7 @@ final class AnalysisRegistry {
     return filter
   }
 
-  /// The filters that another filter is made of.
+  /// Builds the filters nested inside another filter.
   private func inner(_ names: [String], of owner: String, after before: Analyzer)
     throws(SearchFault) -> [TokenFilter]
   {

@@ -1,28 +1,28 @@
 /// A token of a text, as it passes through an analyzer.
 struct AnalyzedToken: Equatable {
-  /// UTF-8.
+  /// The token's term, in UTF-8.
   var bytes: [UInt8]
-  /// Its offsets in the text, in bytes.
+  /// The token's byte offsets in the text.
   var start: Int
   var end: Int
   /// Synonyms share a position, and a removed token leaves a gap.
   var position: Int
-  /// The number of positions that it spans.
+  /// The number of positions that the token spans.
   var length = 1
   var type = "<ALPHANUM>"
-  /// Stemmers do not change a keyword.
+  /// Whether the token is marked as a keyword, which stemmers leave unchanged.
   var isKeyword = false
 
   var text: String { String(decoding: bytes, as: UTF8.self) }
 
-  /// The same token spanning one position.
+  /// A copy of the token that spans one position.
   var alone: AnalyzedToken {
     var token = self
     token.length = 1
     return token
   }
 
-  /// The same token with another term.
+  /// A copy of the token with a different term.
   func with(_ bytes: [UInt8]) -> AnalyzedToken {
     var token = self
     token.bytes = bytes
@@ -46,7 +46,7 @@ struct TokenStream {
     tokens[index].position - (index > 0 ? tokens[index - 1].position : -1)
   }
 
-  /// Replaces the tokens while the other positions stay, so that removed ones leave gaps.
+  /// Replaces the tokens but preserves the end position, so that removed tokens leave gaps.
   mutating func replaceTokens(with others: [AnalyzedToken]) {
     let end = endPosition
     tokens = others
@@ -62,7 +62,7 @@ struct TokenStream {
   }
 }
 
-/// UTF-8 text. Lengths are counted as Java counts them, since Elasticsearch's limits are.
+/// Helpers for UTF-8 text. Lengths are in UTF-16 code units, to match Elasticsearch's limits.
 extension RandomAccessCollection where Element == UInt8, Index == Int {
   var characterStarts: [Int] { indices.filter { self[$0] & 0xC0 != 0x80 } }
 

@@ -11,7 +11,7 @@ final class Analyzer {
   /// The filters as functions of single terms; nil if any needs whole tokens.
   private let wordFilters: [(inout [UInt8]) -> Bool]?
   let isCustom: Bool
-  /// The positions between the values of a field, unless its mapping says otherwise.
+  /// The position gap between a field's values, unless its mapping overrides it.
   let positionGap: Int
 
   /// The default of `position_increment_gap`.
@@ -30,7 +30,7 @@ final class Analyzer {
       ? changes : nil
   }
 
-  /// The positions between the values of a field that has this analyzer.
+  /// The position gap between the values of a field that uses this analyzer.
   func positionGap(in field: Field) -> Int {
     field.parameters["position_increment_gap"] == nil ? positionGap : field.positionGap
   }
@@ -50,8 +50,8 @@ final class Analyzer {
   }
 
   /// - Parameters:
-  ///   - filtered: sees the text after each character filter.
-  ///   - stage: sees the tokens after the tokenizer and after each token filter.
+  ///   - filtered: called with the text after each character filter.
+  ///   - stage: called with the tokens after the tokenizer and after each token filter.
   func stream(
     of text: String, _ meter: AnalysisMeter, filtered: ([UInt8]) -> Void = { _ in },
     stage: (TokenStream) -> Void = { _ in }
@@ -81,7 +81,7 @@ final class Analyzer {
   }
 
   /// Calls `body` with each term and its position.
-  /// - Returns: the position after the last one.
+  /// - Returns: the position after the last term.
   @inline(__always)
   func forEachTerm(
     in text: String, _ meter: AnalysisMeter, _ body: (UnsafeRawBufferPointer, Int) -> Void
@@ -97,7 +97,7 @@ final class Analyzer {
     var isStopped = !meter.take(10 * text.utf8.count)
     try meter.check()
     var position = -1
-    // One buffer holds each word in turn.
+    // The buffer is reused for each word.
     var word: [UInt8] = []
     var text = text
     text.withUTF8 { bytes in

@@ -4,7 +4,7 @@ import EngineAPI
 ///
 /// **Source:** Elasticsearch documentation, "Built-in analyzer reference" and "Language analyzers".
 enum BuiltInAnalyzers {
-  /// - Returns: nil if there is no such type.
+  /// - Returns: nil if `type` is not a built-in analyzer.
   static func make(_ name: String, type: String, _ options: Options) throws(SearchFault)
     -> Analyzer?
   {

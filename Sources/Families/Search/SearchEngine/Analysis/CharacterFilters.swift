@@ -5,7 +5,7 @@ import RegularExpressions
 enum CharacterFilters {
   typealias Change = (FilteredText, AnalysisMeter) -> FilteredText
 
-  /// - Returns: nil if there is no such type.
+  /// - Returns: nil if `type` is not a known character filter.
   static func make(_ type: String, _ options: Options) throws(SearchFault) -> Change? {
     switch type {
     case "html_strip": return HTMLStripper(keeping: try options.names("escaped_tags") ?? []).strip
@@ -15,13 +15,13 @@ enum CharacterFilters {
     case "pattern_replace":
       let pattern = try Pattern(options, isRequired: true)
       let replacement = try options.text("replacement") ?? ""
-      // A text that would become larger than 64 MiB stays as it is.
+      // The text is left unchanged if the result would exceed 64 MiB.
       return { replace(pattern, replacement, in: $0, sizeBytesMax: 64 << 20, $1) ?? $0 }
     default: return nil
     }
   }
 
-  /// `$1` in a replacement stands for a group.
+  /// Replaces the matches of a pattern. `$1` in the replacement refers to a capture group.
   /// - Returns: nil if the text would become too large.
   static func replace(
     _ pattern: Pattern, _ replacement: String, in text: FilteredText, limit: Int = .max,

@@ -78,13 +78,14 @@ struct ClassicTokens {
     {
       runs.append(next)
     }
-    /// The index of the last run that is joined to the one at `index` by some marks.
+    /// The index of the last run that is joined to the run at `index` by characters in `marks`.
     func last(from index: Int = 0, joinedBy marks: String) -> Int {
       (index..<runs.count - 1).first { runs[$0].next.map(marks.unicodeScalars.contains) != true }
         ?? runs.count - 1
     }
     func end(_ index: Int) -> Int { index > 0 ? runs[index].range.upperBound : 0 }
-    /// Letters joined by a mark. The last part can be the leading letters of a run.
+    /// Finds the end of letters joined by punctuation. The last part can be a run's leading
+    /// letters.
     func lettersEnd(through limit: Int) -> Int {
       let index = (0..<limit).first { !runs[$0].isAlphabetic } ?? limit
       let hasLetters = runs[index].lettersEnd > runs[index].range.lowerBound

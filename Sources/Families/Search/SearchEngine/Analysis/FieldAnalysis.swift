@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Which analyzer a field has, for documents and for what is looked for in them.
+/// Resolves and caches the index analyzer and the search analyzer of each field.
 final class FieldAnalysis {
   let registry: AnalysisRegistry
   private var indexAnalyzers: [String: Analyzer?] = [:]
@@ -8,7 +8,7 @@ final class FieldAnalysis {
 
   init(_ registry: AnalysisRegistry) { self.registry = registry }
 
-  /// - Returns: nil for a field whose values are terms as they are.
+  /// - Returns: nil for a field whose values are indexed verbatim.
   func indexAnalyzer(for field: Field) throws(SearchFault) -> Analyzer? {
     if let known = indexAnalyzers[field.name] { return known }
     let analyzer = try make(field, field.analyzerName, forSearch: false)
@@ -42,7 +42,8 @@ final class FieldAnalysis {
     return field.shingleSize > 1 ? base.appending(Shingles(size: field.shingleSize).filter) : base
   }
 
-  /// The beginnings of what follows each word: what a person has typed so far.
+  /// The `search_as_you_type` prefix analyzer: edge n-grams of the shingle that starts at each
+  /// word.
   private func prefixes(_ base: Analyzer, _ field: Field) -> Analyzer {
     let size = max(2, field.parameters["max_shingle_size"]?.int ?? 3)
     let filter = TokenFilter { stream, meter in

@@ -8,7 +8,7 @@ struct CharacterFilter {
 
 /// A text that character filters have changed, which can map its offsets back to the original.
 struct FilteredText {
-  /// From `offset` on, offsets correspond to those from `origin` on in the text before.
+  /// Maps offsets from `offset` onward to offsets from `origin` onward in the previous text.
   private typealias Correction = (offset: Int, origin: Int)
 
   var bytes: [UInt8]
@@ -27,7 +27,7 @@ struct FilteredText {
     }
   }
 
-  /// Replaces ranges, which are in order.
+  /// Replaces ranges, which must be sorted.
   ///
   /// As in Lucene, the characters of a replacement correspond to the replaced ones in turn, and
   /// those that are left over correspond to the last one.

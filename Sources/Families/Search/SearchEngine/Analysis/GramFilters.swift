@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Elasticsearch's token filters that split or join tokens.
 enum GramFilters {
-  /// - Returns: nil if there is no such type.
+  /// - Returns: nil if `type` is not one of these filters.
   static func make(_ type: String, _ options: Options, isBuiltIn: Bool) throws(SearchFault)
     -> TokenFilter?
   {
@@ -74,7 +74,8 @@ enum GramFilters {
             bytes: token.bytes + [0x5F] + next.bytes, start: token.start, end: next.end,
             position: 0, length: isQuery ? 1 : 2, type: "gram")
         }
-        // A query has a bigram instead of its first word, and no last word after a bigram.
+        // In query mode, a bigram replaces its first word, and a final word after a bigram is
+        // dropped.
         if !isQuery || gram == nil && (next != nil || result.last?.type != "gram") {
           guard meter.add(token, increment: stream.increment(at: index), to: &result) else {
             return
@@ -164,14 +165,14 @@ enum GramFilters {
     }
   }
 
-  /// Puts the paths of a token graph on top of each other, since an index cannot store a graph.
-  /// Each node moves to its greatest distance from the start.
+  /// Flattens a token graph, because an index cannot store one. Each node moves to its greatest
+  /// distance from the start.
   private static func flatten(_ stream: inout TokenStream, _ meter: AnalysisMeter) {
     guard meter.take(256 * stream.tokens.count) else { return }
     var depths: [Int: Int] = [:]
     var furthest = (node: 0, depth: 0)
     for token in stream.tokens {
-      // A node that no token leads to is after a gap.
+      // A node with no incoming token follows a gap.
       let depth = depths[token.position] ?? furthest.depth + max(0, token.position - furthest.node)
       let target = token.position + token.length
       depths[token.position] = depth

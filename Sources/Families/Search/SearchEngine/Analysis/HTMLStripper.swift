@@ -13,7 +13,7 @@ struct HTMLStripper {
     small span strike strong sub sup textarea tt u var
     """.split(whereSeparator: \.isWhitespace))
 
-  /// Finds the ends of constructs. It remembers which are absent, which keeps the scan linear.
+  /// Finds the ends of markup constructs. It caches failed searches, which keeps the scan linear.
   private struct Finder {
     let bytes: [UInt8]
     private var absent: Set<String> = []
@@ -118,7 +118,8 @@ struct HTMLStripper {
     return (letters.endIndex + (next == UInt8(ascii: ";") ? 1 : 0), [scalar].utf8Bytes)
   }
 
-  /// The entities of HTML 4. A number gives the code point of the next name, and others count on.
+  /// The HTML 4 entities. A number sets the code point of the next name; later names are
+  /// consecutive.
   private static let entities: [Substring: UInt32] = {
     let list = """
       32 nbsp 34 quot 38 amp apos 60 lt 62 gt 34 QUOT 38 AMP 60 LT 62 GT 169 COPY 174 REG

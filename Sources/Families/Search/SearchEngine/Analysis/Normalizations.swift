@@ -58,7 +58,7 @@ enum Normalizations {
     }
   }
 
-  /// Rules for two letters in any case. The first decides between the two cases of the result.
+  /// Builds case-insensitive rules for letter pairs. The first letter determines the result's case.
   private static func digraphs(_ table: KeyValuePairs<String, String>) -> String {
     table.flatMap { pair, cases in
       [pair.suffix(1).lowercased(), pair.suffix(1).uppercased()].flatMap { second in
@@ -84,7 +84,7 @@ enum Normalizations {
     }.utf8Bytes
   }
 
-  /// Fullwidth ASCII and halfwidth Katakana get their usual forms.
+  /// Converts fullwidth ASCII and halfwidth Katakana to their normal widths.
   private static func width(_ word: [UInt8]) -> [UInt8] {
     guard word.contains(0xEF) else { return word }
     var result: [Unicode.Scalar] = []

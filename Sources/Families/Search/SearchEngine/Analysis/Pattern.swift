@@ -46,7 +46,7 @@ struct Pattern {
       let flags = try Self.letters(names ?? "", Self.javaFlags, "regex")
       self = try Pattern(source, dialect, flags: flags)
     } catch {
-      // Earlier releases took PCRE's syntax, and their indexes must still open.
+      // Earlier releases accepted PCRE syntax, and their indexes must still open.
       try Options.reject(error)
       self = try Pattern(source, .pcre)
     }
@@ -87,7 +87,7 @@ struct Pattern {
     }
   }
 
-  /// The same for an analyzer, which reports failures through its meter.
+  /// Finds matches for an analyzer, and reports failures through its meter.
   func matches(in text: [UInt8], limit: Int = .max, _ meter: AnalysisMeter) -> [PCREPattern.Match] {
     do throws(SearchFault) {
       let found = try matches(in: text, limit: limit, meter.budget)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Word n-grams: `the quick`, `quick fox`. A filler stands for each token that was removed.
+/// Word n-grams: `the quick`, `quick fox`. A filler replaces each token that was removed.
 struct Shingles {
   private static let fillerType = "filler"
 

@@ -7,7 +7,7 @@ import EngineAPI
 ///     new ─► york ─┐
 ///     ny ──────────┴─► city          (length 2)
 ///
-/// `synonym` lays the words of an alternative over the tokens that follow.
+/// `synonym` stacks the words of an alternative on the positions of the following tokens.
 struct SynonymFilter {
   private typealias Phrase = [[UInt8]]
 
@@ -35,7 +35,7 @@ struct SynonymFilter {
     let isLenient = try options.flag("lenient") ?? false
     let isWordNet = try options.text("format")?.lowercased() == "wordnet"
     let lines = (given ?? []).filter { !$0.hasPrefix("#") && !$0.isEmpty }
-    // Rules are read again when a folder opens, so their limit cannot depend on free memory.
+    // Rules are parsed again when the database opens, so their limit cannot depend on free memory.
     let meter = AnalysisMeter(
       nil, sizeBytesMax: lines.reduce(64 << 20) { $0 + 4096 * $1.utf8.count })
     func phrases(_ texts: [String]) throws(SearchFault) -> [Phrase] {

@@ -47,7 +47,7 @@ extension TokenFilter {
   }
 }
 
-/// A script that decides about a token, which it sees as `token`.
+/// A predicate script, which receives the token in the variable `token`.
 struct TokenPredicate {
   private let script: Script
 

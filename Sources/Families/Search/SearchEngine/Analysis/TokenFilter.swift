@@ -5,7 +5,8 @@ struct TokenFilter {
 
   var name = ""
   var apply: (inout TokenStream, AnalysisMeter) -> Void
-  /// The same for one term, which returns false to remove it. Nil if the filter needs whole tokens.
+  /// Applies the filter to a single term and returns false to remove it. Nil if the filter needs
+  /// whole tokens.
   var applyToWord: ((inout [UInt8]) -> Bool)?
   var synonymRole = SynonymRole.applied
   /// Whether it reads or sets ``AnalyzedToken/isKeyword``, which `_analyze` then shows.
@@ -20,7 +21,7 @@ struct TokenFilter {
     (self.apply, self.synonymRole, self.usesKeywords) = (apply, synonymRole, usesKeywords)
   }
 
-  /// A filter that changes each term by itself.
+  /// A filter that transforms each term independently.
   /// - Parameter skipsKeywords: true for stemmers.
   static func each(skipsKeywords: Bool = false, _ change: @escaping ([UInt8]) -> [UInt8])
     -> TokenFilter
@@ -69,7 +70,7 @@ struct TokenFilter {
 }
 
 extension AnalysisMeter {
-  /// Appends a token at a distance from the last one.
+  /// Appends a token with the given position increment.
   @discardableResult
   func add(_ token: AnalyzedToken, increment: Int, to tokens: inout [AnalyzedToken]) -> Bool {
     var token = token

@@ -171,10 +171,11 @@ struct WordSet {
     self.init(words.map { Array($0.utf8) }, ignoresCase: ignoresCase)
   }
 
-  /// Reads a list. Its `…_path` form is refused, since Loupe has no configuration directory.
+  /// Reads a word list. The `…_path` option is rejected, since Loupe has no configuration
+  /// directory.
   /// - Parameters:
   ///   - caseOption: the flag that makes the words case-insensitive.
-  ///   - type: the filter, if it cannot do without the list.
+  ///   - type: the filter's type, if the list is required.
   init(_ options: Options, _ name: String, caseOption: String?, requiredBy type: String? = nil)
     throws(SearchFault)
   {

@@ -3,7 +3,7 @@ import TextAnalysis
 
 /// Elasticsearch's tokenizers.
 enum Tokenizers {
-  /// - Returns: nil if there is no such type.
+  /// - Returns: nil if `type` is not a known tokenizer.
   static func make(_ type: String, _ options: Options) throws(SearchFault) -> Tokenizer? {
     switch type {
     case "standard": return standard(lengthMax: try lengthMax(options))

@@ -181,7 +181,7 @@ struct WordDelimiter {
         increment = 0
         continue
       }
-      // A token of delimiters leaves a gap only in a graph.
+      // A token that consists only of delimiters leaves a gap only in graph mode.
       if subwords.isEmpty, !isGraph, own == 1, !result.isEmpty { increment -= 1 }
       let parts = parts(of: subwords)
       var node = 0

@@ -17,7 +17,7 @@ struct ByQueryAction {
   private struct Write {
     var source: JSON
     var index: String
-    /// Nil for a generated one.
+    /// The document ID; nil to generate one.
     var id: String?
     var operation: String
     var options: WriteOptions
@@ -28,7 +28,7 @@ struct ByQueryAction {
     writer = try DocumentWriter(call)
   }
 
-  /// Refuses a destination that cannot be written to, or that is also a source.
+  /// Rejects a destination that is not writable or is also a source.
   func checkDestination() throws(SearchFault) {
     guard let name = request.destination.index else { return }
     try writer.checkTarget(name)

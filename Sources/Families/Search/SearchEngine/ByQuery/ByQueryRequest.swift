@@ -8,7 +8,7 @@ struct ByQueryRequest {
     /// The name of its task's action.
     var action: String { self == .reindex ? "reindex" : "\(self)/byquery" }
 
-    /// The counts that its response leaves out.
+    /// The counts omitted from the response.
     var hiddenCounts: [String] {
       self == .reindex ? [] : self == .update ? ["created"] : ["created", "updated"]
     }
@@ -22,10 +22,10 @@ struct ByQueryRequest {
   }
 
   let kind: Kind
-  /// The indices to search, with commas between them.
+  /// The comma-separated names of the indices to search.
   private(set) var indexNames: String
   private(set) var expansion = Call.Expansion()
-  /// Its size is the size of a batch.
+  /// The search for the source documents. Its `size` is the batch size.
   private(set) var search: SearchRequest
   private(set) var sourceFilter = SourceFilter()
   private(set) var destination = Destination()
@@ -33,7 +33,7 @@ struct ByQueryRequest {
   private(set) var script: Script?
   private(set) var documentCountMax: Int?
   private(set) var abortsOnConflict = true
-  /// Nil for `auto`.
+  /// The number of slices; nil for `auto`.
   private(set) var sliceCount: Int? = 1
   /// Only reported, since a request is never throttled.
   private(set) var requestsPerSecond: Float = -1
@@ -62,7 +62,7 @@ struct ByQueryRequest {
       try readLimit(body, "max_docs")
       try readConflicts(body)
       if kind == .update { try readScript(body, call) }
-      // Elasticsearch takes this for the batch size, and earlier releases took it for a limit.
+      // Elasticsearch treats `size` as the batch size, but earlier releases treated it as a limit.
       if body.has("size"), !body.has("max_docs"), !url.has("max_docs") {
         throw .illegalArgument(
           "[size] in the body is ambiguous: use [max_docs] to limit the number of documents, or "
@@ -131,7 +131,7 @@ struct ByQueryRequest {
     else { throw .validation("routing must be unset, [keep], [discard] or [=<some new value>]") }
   }
 
-  /// The search is checked as the scroll that Elasticsearch runs for it.
+  /// Validates the search as a scroll, because Elasticsearch runs it as one.
   private mutating func readSearch(_ json: JSON, _ given: SearchTransport, _ url: Options)
     throws(SearchFault)
   {

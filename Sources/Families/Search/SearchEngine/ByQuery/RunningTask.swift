@@ -2,7 +2,7 @@ import EngineAPI
 
 /// A paused or queued request, as the task management API shows it.
 struct RunningTask {
-  /// Above the numbers of the stored results.
+  /// The first ID of a running task, chosen to be above the IDs of stored task results.
   fileprivate static let firstID = 1_000_000_000
 
   private static let actions = [
@@ -18,7 +18,7 @@ struct RunningTask {
   let elapsedMilliseconds: Int
   let cancel: () -> Void
 
-  /// Elasticsearch's name for searches and document writes. Other requests get Loupe's own.
+  /// The action name: Elasticsearch's for searches and document writes, Loupe's own otherwise.
   var action: String {
     if let known = request.path.lazy.compactMap({ Self.actions[$0] }).first { return known }
     guard request.path.contains("_doc") else { return "loupe:" + request.summary.operation }

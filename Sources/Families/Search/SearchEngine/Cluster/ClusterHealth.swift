@@ -2,7 +2,7 @@ import EngineAPI
 
 /// The counts of `_cluster/health` for some shards.
 package struct ClusterHealth {
-  /// From best to worst.
+  /// The health status, ordered from best to worst.
   package enum Status: String, CaseIterable, Sendable {
     case green, yellow, red
 

@@ -4,14 +4,14 @@ import EngineAPI
 /// ``NodeCatalog``, it forms Elasticsearch's cluster state.
 package struct ClusterState: Equatable, Sendable {
   package var version = 0
-  /// By node: how often it had been started when it joined.
+  /// Each member node's incarnation (start count) at the time it joined.
   package private(set) var members: [Int: Int] = [:]
   /// The node whose shards are moving away, before it is removed.
   package var leaving: Int?
-  /// The nodes that were removed for good.
+  /// The nodes that were permanently removed.
   package private(set) var retired: [Int] = []
   var nextCopyID = 1
-  /// By name.
+  /// The routing table of each index, keyed by index name.
   package internal(set) var indices: [String: IndexRouting] = [:]
 
   package init() {}
@@ -32,7 +32,7 @@ package struct ClusterState: Equatable, Sendable {
     indices[id.index]?.shards[id.number] = shard
   }
 
-  /// A node that has restarted leaves first, because it has lost its role in each shard.
+  /// Adds a node. A restarted node is removed first, because it has lost its role in each shard.
   package mutating func join(_ node: Int, incarnation: Int) {
     guard incarnation > members[node] ?? 0, !retired.contains(node) else { return }
     remove(node)
@@ -49,7 +49,7 @@ package struct ClusterState: Equatable, Sendable {
     }
   }
 
-  /// Removes a node and its copies for good.
+  /// Permanently removes a node and its shard copies.
   package mutating func retire(_ node: Int) {
     remove(node)
     leaving = nil
@@ -103,8 +103,8 @@ package struct ClusterState: Equatable, Sendable {
   }
 }
 
-/// The stored form is a change from an earlier state. Numbers are varints, and lists have their
-/// length in front:
+/// The state is stored as a delta from an earlier state. Numbers are varints, and lists are
+/// length-prefixed:
 ///
 ///     version, next copy ID, optional leaving node, retired nodes, members, their incarnations,
 ///     names of deleted indices, changed indices

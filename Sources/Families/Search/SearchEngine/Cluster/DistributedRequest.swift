@@ -3,7 +3,7 @@ import EngineAPI
 /// A client's request on its coordinating node, with the responses of the shards so far.
 ///
 /// The request runs in the same handler as on a single node, in passes. A pass that lacks a shard's
-/// response notes the message to send, and its own response is discarded:
+/// response records the message to send, and its own response is discarded:
 ///
 ///     pass ─► needs segments, a document, an index or writes ─► messages ─► next pass
 ///          └► needs nothing ─► response
@@ -12,7 +12,7 @@ import EngineAPI
 /// 1. The writes of a request are sent once, by the first pass that lacks nothing else.
 /// 2. Later passes get the results of those writes in order, and run no pipeline again.
 package final class DistributedRequest {
-  /// What a pass needs next.
+  /// The next action after a pass.
   package enum Step {
     case finished(Response)
     case createIndices([String])
@@ -21,7 +21,7 @@ package final class DistributedRequest {
   }
 
   package let request: RESTRequest
-  /// What the node that runs the current pass knows of its cluster.
+  /// The cluster as seen by the node that runs the current pass.
   var view = ClusterView()
   private(set) var replies: [ShardRequest: [ShardReply]] = [:]
   /// The documents that a by-query request changes.
@@ -30,10 +30,10 @@ package final class DistributedRequest {
   package private(set) var hasWritten = false
   private var results: [ShardBatch.Item?] = []
   private var writtenShards: Set<ShardID> = []
-  /// By index: why it is still missing after the master was asked to create it.
+  /// The errors from the master's failed attempts to create indices, keyed by index name.
   private var creationFaults: [String: SearchFault] = [:]
   private var pass = Pass()
-  /// Ends the preparation of a write whose result is not known yet.
+  /// A sentinel error that aborts the preparation of a write whose result is not known yet.
   private let suspension = SearchFault("suspended", "")
 
   private struct Pass {
@@ -71,7 +71,7 @@ package final class DistributedRequest {
     return nil
   }
 
-  /// Whether a pass needs more reads, so that its errors mean nothing yet.
+  /// Whether the pass still needs shard reads, in which case its errors are not final.
   var isIncomplete: Bool { pass.questions.contains { !$0.isMaintenance } }
 
   /// The error for a request that read from too few shards and cannot report that in `_shards`.
@@ -140,7 +140,7 @@ package final class DistributedRequest {
 
   // MARK: - Reads
 
-  /// - Returns: nil if the shard has yet to be asked.
+  /// - Returns: nil if the request has not been sent to the shard yet.
   func ask(_ question: ShardRequest) -> [ShardReply]? {
     if let known = replies[question] { return known }
     if pass.asked.insert(question).inserted { pass.questions.append(question) }
@@ -164,7 +164,7 @@ package final class DistributedRequest {
     return reply.document
   }
 
-  /// The shards that `routing` and `preference` leave to search.
+  /// The shards to search after applying `routing` and `preference`.
   private func searchedShards(of index: SearchIndex) -> [ShardID] {
     var numbers = Array(0..<index.shardCount)
     guard !request.namesDocuments else { return numbers.map(index.shardID) }
@@ -213,7 +213,7 @@ package final class DistributedRequest {
   }
 }
 
-/// What one node knows of its cluster.
+/// One node's view of its cluster.
 package struct ClusterView {
   package var state = ClusterState()
   package var master: Int?

@@ -13,7 +13,7 @@ struct HealthRequest {
     let url = call.url
     try call.acceptTimeouts()
     try call.acceptLocal()
-    // No event is pending when a request runs.
+    // No event is pending when a request runs, so this parameter is only validated.
     _ = try url.choice(
       "wait_for_events", ["immediate", "urgent", "high", "normal", "low", "languid"])
     level = try url.choice("level", ["cluster", "indices", "shards"]) ?? "cluster"

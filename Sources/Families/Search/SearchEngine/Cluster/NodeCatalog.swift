@@ -8,9 +8,9 @@ package final class NodeCatalog {
 
   let engine: SearchEngine
   private let access: ShardAccess
-  /// By index.
+  /// The description of each index.
   private(set) var descriptions: [String: JSON] = [:]
-  /// The last request that searched, whose segments the views of its scores need.
+  /// The most recent search request, kept because the score views need its segments.
   private var lastSearch: DistributedRequest?
 
   /// - Parameter environment: its disk must be empty. Nothing is stored there.
@@ -188,7 +188,7 @@ package final class NodeCatalog {
     }
   }
 
-  /// Refuses new settings that a cluster would have to ignore.
+  /// Rejects new settings that a cluster would have to ignore.
   private func checkChanges(_ view: ClusterView) throws(SearchFault) {
     for change in access.changes {
       switch change {

@@ -3,14 +3,14 @@ import EngineAPI
 /// Where a request runs in a cluster, and how long it waits.
 package struct RequestPlan {
   package enum Venue {
-    /// On the coordinator, even before it has joined the cluster.
+    /// Runs on the coordinator, even before it has joined the cluster.
     case node
-    /// On the coordinator, which sends messages to shards.
+    /// Runs on the coordinator, which sends messages to shards.
     case shards
-    /// On the coordinator, once it has the master's current cluster state.
+    /// Runs on the coordinator once it has the master's current cluster state.
     case currentState
     case master
-    /// On the node that has the request's scroll, point in time or stored result.
+    /// Runs on the node that holds the request's scroll, point in time or stored result.
     case owner(Int)
   }
 
@@ -69,7 +69,7 @@ extension RESTRequest {
     "_search", "_msearch", "_count", "_async_search",
   ]
 
-  /// None of these changes the cluster state itself.
+  /// The endpoints that run on shards. None of them changes the cluster state directly.
   private static let shardEndpoints = searchEndpoints.union([
     "_doc", "_create", "_update", "_source", "_bulk", "_import", "_mget", "_pit", "_explain",
     "_validate", "_field_caps", "_analyze", "_termvectors", "_mtermvectors", "_rank_eval",
@@ -79,7 +79,7 @@ extension RESTRequest {
 
   private var endpoint: String? { path.first { $0.hasPrefix("_") && $0 != "_all" } }
 
-  /// Whether its response can say that some shards were unavailable.
+  /// Whether the response can report unavailable shards.
   var reportsShards: Bool { Self.searchEndpoints.contains(endpoint ?? "") }
 
   fileprivate var venue: RequestPlan.Venue {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The status requests of a cluster, and the requests that a cluster refuses.
+/// The status endpoints of a cluster, and the endpoints that a cluster rejects.
 extension Router {
   static let clusterStatusRoutes: [(String, Handler)] = [
     ("GET /_cluster/health", clusterHealth), ("GET /_cluster/health/:index", clusterHealth),
@@ -23,7 +23,7 @@ extension Router {
 
   static func clusterView(_ call: Call) -> ClusterView { call.distributed?.view ?? ClusterView() }
 
-  /// The routing tables of the indices that the path names, also hidden and closed ones.
+  /// The routing tables of the indices in the request path, including hidden and closed ones.
   static func routedIndices(_ call: Call) throws(SearchFault) -> [IndexRouting] {
     let state = clusterView(call).state
     return try call.namedIndices(or: .init(closed: true, hidden: true)).compactMap {

@@ -6,11 +6,11 @@ package struct ShardAllocator {
   /// The value of `cluster.routing.allocation.enable`.
   private let enabled: String
   private let rebalances: Bool
-  /// By node: how long ago it left.
+  /// The time since each departed node left.
   private let absentMilliseconds: [Int: Int]
   private var members: [Int] = []
   private var leaving: Int?
-  /// The number of copies on each node that can take more.
+  /// The number of shard copies on each node that can accept more.
   private var loads: [Int: Int] = [:]
 
   package init(_ catalog: NodeCatalog, absentMilliseconds: [Int: Int]) {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Which shard of its index a ``SearchIndex`` is, and the primary term of each of its operations.
+/// The shard number of a ``SearchIndex``, and the primary term of each of its operations.
 ///
 /// It is stored in the index's description: `"shard": {"number": 0, "terms": [[2, 17]]}`.
 struct ShardIdentity {
@@ -43,7 +43,7 @@ extension SearchIndex {
       shardCount - 1, Murmur3.shard(of: routing, count: shardCount, routingCount: routingCount))
   }
 
-  /// - Parameter isRealtime: false for the version that a search would find.
+  /// - Parameter isRealtime: false to read the version that is visible to searches.
   func document(_ id: String, routing: String?, isRealtime: Bool = true) throws(SearchFault)
     -> StoredDocument?
   {
@@ -64,7 +64,7 @@ extension SearchIndex {
     try document(id, routing: reference["routing"]?.text)
   }
 
-  /// Includes the documents that wait for a refresh.
+  /// The number of documents, including those that have not been refreshed yet.
   var documentCount: Int { copies.filter(\.isPrimary).reduce(0) { $0 + $1.documentCount } }
 
   /// The statistics of each active shard copy. A single node reports the whole index as one.
@@ -76,7 +76,7 @@ extension SearchIndex {
     return access.identities[id]?.term(at: document.sequenceNumber) ?? 1
   }
 
-  /// Where a search found a segment.
+  /// The shard and node that a searched segment came from.
   func origin(of segment: Segment) -> (shard: Int, nodeID: String) {
     guard let access else { return (0, ClusterNames.nodeID) }
     let number = segment.number % shardCount

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A coordinator's request to a shard that changes no document.
+/// A coordinator's request to a shard, other than a document write.
 package struct ShardRequest: Hashable {
   package enum Kind: Hashable {
     case query, stats, refresh, merge
@@ -12,7 +12,7 @@ package struct ShardRequest: Hashable {
 
   init(_ shard: ShardID, _ kind: Kind) { (self.shard, self.kind) = (shard, kind) }
 
-  /// Whether it goes to every copy, or only to one.
+  /// Whether the request goes to every copy of the shard instead of one.
   package var isBroadcast: Bool { kind == .stats || isMaintenance }
   var isMaintenance: Bool { kind == .refresh || kind == .merge }
 
@@ -28,9 +28,9 @@ package struct ShardRequest: Hashable {
   }
 }
 
-/// A copy's response to a ``ShardRequest``. Segments are immutable, so it shares them.
+/// A shard copy's response to a ``ShardRequest``. Segments are immutable, so they are shared.
 package struct ShardReply {
-  /// Nil on a single node.
+  /// The responding node; nil in single-node mode.
   package var node: Int?
   package var isPrimary = true
   let identity: ShardIdentity?
@@ -39,7 +39,7 @@ package struct ShardReply {
   let refreshCount: Int
   let mergeCount: Int
   let operations: OperationCounts
-  /// The changes that searches do not see yet, and when they will.
+  /// The changes that are not yet searchable, and when their refresh is due.
   let pending: (waitingCount: Int, deletionCount: Int, dueMilliseconds: Int64?)
   var document: StoredDocument?
 
@@ -56,7 +56,7 @@ package struct ShardReply {
   var sizeBytes: Int { readers.reduce(0) { $0 + $1.segment.sizeBytes } }
 }
 
-/// One change to a document, on its way from the coordinator to the primary.
+/// A single document write, sent from the coordinator to the primary.
 struct ShardWrite {
   enum Operation {
     case index([UInt8])
@@ -67,7 +67,7 @@ struct ShardWrite {
   let operation: Operation
   let id: String
   var options: WriteOptions
-  /// Its position among the writes of its request.
+  /// The write's position within its request.
   var slot = 0
 
   init(_ operation: Operation, _ id: String, _ options: WriteOptions) {
@@ -87,7 +87,7 @@ package struct ShardBatch {
   package var count: Int { writes.count }
   package var doneCount: Int { results.count }
 
-  /// Fails the next write.
+  /// Marks the next write as failed.
   package mutating func skip(_ failure: ClusterFailure) { results.append(.failure(failure.fault)) }
 
   /// Fails all writes that have no result yet.
@@ -106,7 +106,6 @@ package struct ShardBatch {
 
 /// The end of a copy's history. Copies with equal positions have the same operations.
 package struct ShardPosition: Equatable {
-  /// The next sequence number.
   package let next: Int64
   /// The primary term of the last operation.
   let term: Int
@@ -114,7 +113,7 @@ package struct ShardPosition: Equatable {
 
 /// The operations that a replica lacks, or all documents of the shard.
 package struct ShardTransfer {
-  /// Where the replica must be; nil if the transfer replaces its documents.
+  /// The position that the replica must be at; nil if the transfer replaces all of its documents.
   let base: ShardPosition?
   let changes: [SearchChange]
   let identity: ShardIdentity?

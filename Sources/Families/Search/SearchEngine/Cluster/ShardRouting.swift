@@ -1,4 +1,4 @@
-/// Names one shard of one index.
+/// Identifies one shard of one index.
 package struct ShardID: Hashable, Sendable, CustomStringConvertible {
   package let index: String
   package let uuid: String
@@ -18,7 +18,7 @@ package struct ShardRouting: Equatable, Sendable {
   /// A copy that is assigned to a node.
   package struct Copy: Equatable, Sendable {
     package var node: Int
-    /// Differs for each assignment.
+    /// The allocation ID, which is unique to each assignment.
     package var id: Int
     package var isPrimary = false
     /// False while the copy is initializing.
@@ -29,7 +29,8 @@ package struct ShardRouting: Equatable, Sendable {
 
   package let id: ShardID
   package internal(set) var term = 0
-  /// The last primary comes first. A node stays here after it has left, until it misses a write.
+  /// The nodes with in-sync copies, the last primary first. A node that has left stays in this list
+  /// until it misses a write.
   package internal(set) var inSync: [Int] = []
   package internal(set) var copies: [Copy] = []
   /// The nodes that left with a copy, until their copies are replaced or the delay ends.
@@ -37,12 +38,12 @@ package struct ShardRouting: Equatable, Sendable {
 
   package var primary: Copy? { copies.first(where: \.isPrimary) }
   package var activeCount: Int { copies.count(where: \.isStarted) }
-  /// Leaves out the targets of relocations.
+  /// The number of assigned copies, excluding relocation targets.
   var assignedCount: Int { copies.count(where: { $0.source == nil }) }
 
   package func copy(on node: Int) -> Copy? { copies.first { $0.node == node } }
 
-  /// The copy's state as `_cat/shards` names it.
+  /// The copy's state as shown by `_cat/shards`.
   package func state(of copy: Copy) -> String {
     guard copy.isStarted else { return "INITIALIZING" }
     return copies.contains { $0.source == copy.node } ? "RELOCATING" : "STARTED"
@@ -85,7 +86,7 @@ package struct IndexRouting: Equatable, Sendable {
   package internal(set) var replicaCount: Int
   /// `index.unassigned.node_left.delayed_timeout`.
   var delayMilliseconds: Int
-  /// Never empty.
+  /// The index's shards; never empty.
   package internal(set) var shards: [ShardRouting]
 
   package var name: String { shards[0].id.index }

@@ -28,7 +28,7 @@ package final class ShardStore {
   private var identity: ShardIdentity { index?.shard ?? ShardIdentity(number: id.number) }
   /// The engine, for its views and maintenance.
   package var asEngine: any Engine { engine }
-  /// Includes the documents that wait for a refresh.
+  /// The number of documents, including those that have not been refreshed yet.
   package var documentCount: Int { index?.documents.count ?? 0 }
   package var next: Int64 { index?.nextSequenceNumber ?? 0 }
   package var position: ShardPosition { position(before: next) }
@@ -37,7 +37,7 @@ package final class ShardStore {
     ShardPosition(next: next, term: identity.term(at: next - 1))
   }
 
-  /// Takes over the index's current mapping and settings.
+  /// Applies the index's current mapping and settings from the catalog.
   package func adopt(_ catalog: NodeCatalog) throws(EngineError) {
     guard let description = catalog.descriptions[id.index], description != metadata else { return }
     metadata = description
@@ -85,7 +85,8 @@ package final class ShardStore {
   // MARK: - Primary
 
   /// Runs the remaining writes of a batch, and syncs them.
-  /// - Returns: the fields that the master must add before the next write can run; nil at the end.
+  /// - Returns: the fields that the master must add before the next write can run; nil once the
+  ///   batch is done.
   package func perform(_ batch: inout ShardBatch, term: Int, with catalog: NodeCatalog)
     throws(EngineError) -> JSON?
   {
@@ -124,13 +125,14 @@ package final class ShardStore {
     }
   }
 
-  /// Forgets old operations, except those from a sequence number on.
+  /// Discards old operations, but keeps those from sequence number `needed` onward.
   package func trimHistory(keepingFrom needed: Int64) {
     let keptCount = Int(next - min(needed, next)) + Self.retainedCount
     if history.count > 2 * keptCount { history = Array(history.suffix(keptCount)) }
   }
 
-  /// - Parameter replica: the position that it reported last; nil to ask whether it is up to date.
+  /// - Parameter replica: the replica's last reported position; nil to probe whether it is up to
+  ///   date.
   package func transfer(to replica: ShardPosition?) -> ShardTransfer {
     let base = replica ?? position
     let missingCount = Int(next - base.next)

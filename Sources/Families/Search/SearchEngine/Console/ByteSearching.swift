@@ -1,5 +1,5 @@
 extension UnsafeBufferPointer<UInt8> {
-  /// Whether a word stands anywhere.
+  /// Whether the bytes contain `word` as a substring.
   func has(_ word: StaticString) -> Bool {
     let length = word.utf8CodeUnitCount
     guard length > 0, count >= length else { return false }
@@ -15,6 +15,6 @@ extension UnsafeBufferPointer<UInt8> {
 }
 
 extension [UInt8] {
-  /// Whether a word stands anywhere.
+  /// Whether the bytes contain `word` as a substring.
   func has(_ word: StaticString) -> Bool { withUnsafeBufferPointer { $0.has(word) } }
 }

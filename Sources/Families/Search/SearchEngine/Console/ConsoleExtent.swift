@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// Where a request of the console ends: when its body is closed, or before what is no body.
+/// Finds the end of a console request: where its body closes, or before a line that is not a body.
 struct ConsoleExtent {
   private let text: UnsafeBufferPointer<UInt8>
   private var place: Int
-  /// Braces and brackets of the body that are open.
+  /// The number of unclosed braces and brackets in the body.
   private var depth = 0
   private var hasBody = false
-  /// Inside of `"""`, which may go over lines.
+  /// Whether the scanner is inside a `"""` string, which can span lines.
   private var isInLongText = false
   /// The end of the last comment, which may be on a later line.
   private var commentEnd = 0
@@ -52,7 +52,7 @@ struct ConsoleExtent {
     while commentEnd > place || !(hasBody && depth == 0 && !takesLines), place < text.count {
       let next = place..<Self.end(of: text, from: place)
       guard next.upperBound < text.count || isAtEnd else { return .incomplete }
-      // A body begins with a brace; what else stands here is the next statement.
+      // A line that does not start a JSON body begins the next statement.
       let first = text[next].first { !ASCII.isSpace($0) }
       if depth == 0, commentEnd <= place {
         if first == nil, hasBody { break }
@@ -96,7 +96,7 @@ struct ConsoleExtent {
       switch text[index] {
       case UInt8(ascii: "\""):
         isInText.toggle()
-        // Most of a body is texts, in which nothing else counts.
+        // Skip quickly through string contents, which make up most of a body.
         while isInText, index + 1 < range.upperBound, text[index + 1] != quote,
           text[index + 1] != UInt8(ascii: "\\")
         {
@@ -118,7 +118,7 @@ struct ConsoleExtent {
     }
   }
 
-  /// A line of a shell goes on inside of quotes and behind a backslash.
+  /// Finds the end of a curl command. As in a shell, quotes and backslashes continue the line.
   private mutating func curl(_ isAtEnd: Bool) -> StatementExtent {
     var quote: UInt8?
     while place < text.count {

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// What Kibana's Console adds to JSON: comments (`//`, `/* */` and `#`), and strings of several
-/// lines between `"""`. Elasticsearch itself accepts the first two kinds of comment.
+/// The syntax that Kibana's Console adds to JSON: comments (`//`, `/* */` and `#`) and multiline
+/// strings in `"""`. Elasticsearch itself accepts the first two kinds of comment.
 enum ConsoleText {
   private static let (quote, slash, star) = (
     UInt8(ascii: "\""), UInt8(ascii: "/"), UInt8(ascii: "*")
@@ -35,7 +35,7 @@ enum ConsoleText {
     return offset
   }
 
-  /// Standard JSON. A line that has only a comment is removed.
+  /// Converts a body to standard JSON. A line that contains only a comment is removed.
   static func plain(_ body: [UInt8]) -> [UInt8] {
     body.withUnsafeBufferPointer { text in
       var result: [UInt8] = []

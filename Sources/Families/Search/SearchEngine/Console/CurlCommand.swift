@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// `curl -X POST localhost:9200/products/_search -H … -d '{…}'`, as manuals have it. Nothing is
-/// sent anywhere.
+/// Parses a command such as `curl -X POST localhost:9200/products/_search -H … -d '{…}'`, as found
+/// in documentation. Nothing is sent over the network.
 enum CurlCommand {
   private static let dataOptions: Set<String> = [
     "-d", "--data", "--data-binary", "--data-raw", "--json", "--data-ascii", "--data-urlencode",
   ]
 
-  /// Those with a value that says nothing here.
+  /// Options that take a value and are ignored.
   private static let otherOptions: Set<String> = [
     "-H", "--header", "-u", "--user", "-o", "--output", "--cacert", "-m", "--max-time", "-w",
     "--write-out", "-E", "--cert", "--key", "-A", "--user-agent", "--connect-timeout",
   ]
 
-  /// Options of one letter apart from each other and from their value: `-sXPOST` is `-s -X POST`.
+  /// Splits combined short options and their value: `-sXPOST` becomes `-s -X POST`.
   private static func options(in word: String) -> [String] {
     guard word.hasPrefix("-"), !word.hasPrefix("--"), word.count > 2 else { return [word] }
     var options: [String] = []
@@ -28,7 +28,7 @@ enum CurlCommand {
     return options
   }
 
-  /// The files that a line sends: `--data-binary @accounts.json`.
+  /// The files that a command uploads, as in `--data-binary @accounts.json`.
   static func files(of text: [UInt8]) -> [String] {
     let words = words(of: text).flatMap(options)
     return zip(words, words.dropFirst()).compactMap { option, value in
@@ -57,7 +57,7 @@ enum CurlCommand {
         guard file != nil || !data.hasPrefix("@") else {
           throw SearchFault("usage", "the file '\(data.dropFirst())' does not exist")
         }
-        // Several are put together as a form has them.
+        // Multiple data options are joined with `&`, like form fields.
         let own = file?.content ?? Array((word == "--data-urlencode" ? encoded(data) : data).utf8)
         body = body.map { $0 + [UInt8(ascii: "&")] + own } ?? own
       case _ where otherOptions.contains(word): _ = value()
@@ -82,13 +82,13 @@ enum CurlCommand {
       address: target, body: body ?? [])
   }
 
-  /// `q=a b` → `q=a%20b`
+  /// Percent-encodes the value: `q=a b` becomes `q=a%20b`.
   private static func encoded(_ data: String) -> String {
     guard let mark = data.firstIndex(of: "=") else { return PercentText.encoded(data) }
     return data[...mark] + PercentText.encoded(String(data[data.index(after: mark)...]))
   }
 
-  /// As a shell splits them, up to a pipe or what else follows the command.
+  /// Splits a command into words as a shell does, up to a pipe, redirection or separator.
   static func words(of text: [UInt8]) -> [String] {
     var words: [String] = []
     var word: [UInt8]?
@@ -116,7 +116,7 @@ enum CurlCommand {
         if text[index] != 0x0A { word = (word ?? []) + [text[index]] }
         index += 1
       } else if "|<>;".utf8.contains(byte) || byte == UInt8(ascii: "&") && word == nil {
-        // `2>/dev/null` names a file by a number, which is no word of the command.
+        // In `2>/dev/null`, the number is a file descriptor and not an argument.
         if byte != UInt8(ascii: "|"), byte != UInt8(ascii: ";"),
           word?.allSatisfy(ASCII.isDigit) == true
         {

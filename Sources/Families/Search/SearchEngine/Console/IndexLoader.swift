@@ -3,8 +3,8 @@ import EngineAPI
 
 /// Sends the rows of a file to `_import`, which writes all documents of a request or none.
 ///
-/// A new index gets a table of scalar values batch by batch, and is deleted if the import fails.
-/// Everything else is sent as one request.
+/// For a new index, a table of scalar values is sent in batches, and the index is deleted if the
+/// import fails. Everything else is sent as one request.
 final class IndexLoader: DetailedLoader {
   let target: String
   let columns: [TableShape.Column]
@@ -13,10 +13,10 @@ final class IndexLoader: DetailedLoader {
   private let table: TableShape
   private let isNew: Bool
   private let keyIndex: Int?
-  /// The lines that are not sent yet.
+  /// The bulk lines that have not been sent yet.
   private var body: [UInt8] = []
   private var itemCount = 0
-  /// The previous line is a bulk action that needs a document.
+  /// Whether the previous line is a bulk action that needs a document.
   private var awaitsSource = false
 
   init(_ table: TableShape, _ name: String, isNew: Bool) {
@@ -72,7 +72,8 @@ final class IndexLoader: DetailedLoader {
         + (body.isEmpty ? Array("[]".utf8) : body))
   }
 
-  /// Nil for JSON, which may hold objects or arrays and is mapped dynamically.
+  /// The field mapping for a column type; nil for JSON, which may hold objects or arrays and is
+  /// mapped dynamically.
   private static func mapping(of type: ValueType) -> JSON? {
     switch type {
     case .boolean: ["type": "boolean"]
@@ -104,7 +105,7 @@ final class IndexLoader: DetailedLoader {
     body.append(0x0A)
     guard !awaitsSource else { return awaitsSource = false }
     itemCount += 1
-    // Parsing every document again would be slow.
+    // Inspect only the start of the line, because parsing every document again would be slow.
     let start = line.drop { !ASCII.isWord($0) }
     guard ["index", "create", "update", "delete"].contains(where: { start.starts(with: $0.utf8) }),
       let action = (try? JSON(parsing: Array(line))).flatMap(BulkLines.action)

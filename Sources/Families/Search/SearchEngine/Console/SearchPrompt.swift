@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What a person sees while typing a request.
+/// Interactive support for typing a request at the prompt.
 extension SearchSession: Prompting {
   private static let bodyWords =
     [
@@ -17,7 +17,7 @@ extension SearchSession: Prompting {
     }
     var tokens = [Token(0..<method.count, .keyword)]
     var place = method.count
-    // The address goes up to a blank or a line's end.
+    // The URL ends at whitespace or at the end of the line.
     while place < bytes.count, bytes[place] == 0x20 { place += 1 }
     let start = place
     while place < bytes.count, !ASCII.isSpace(bytes[place]) { place += 1 }

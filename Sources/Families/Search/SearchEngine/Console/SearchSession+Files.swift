@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// Files: those that lines of curl send, and those that `\import` brings.
+/// File input: files that curl commands upload, and files that `\import` loads.
 ///
-/// | file | is |
+/// | file | contents |
 /// | --- | --- |
-/// | `.json`, `.ndjson`, `.jsonl` | lines for `_bulk`, documents, or hits as exports have them |
-/// | others | rows, each a document |
+/// | `.json`, `.ndjson`, `.jsonl` | `_bulk` lines, documents, or exported hits |
+/// | others | rows, one document each |
 extension SearchSession: ImportExportSupport {
-  /// Whether a statement is of a kind that reads files.
+  /// Whether a statement might read files.
   static func mayRead(_ text: [UInt8]) -> Bool {
     let first = text.first { !ASCII.isSpace($0) }
     return first == UInt8(ascii: "c")
@@ -26,7 +26,7 @@ extension SearchSession: ImportExportSupport {
     return CurlCommand.files(of: text)
   }
 
-  /// The name of a file or of a table as indices may have it: `My docs` → `my-docs`.
+  /// Converts a file or table name to a valid index name: `My docs` becomes `my-docs`.
   private static func indexName(_ text: String?) -> String {
     let name = String((text ?? "").lowercased().map { "\\/*?\"<>| ,#:%".contains($0) ? "-" : $0 })
     let rest = name.drop { "_-+.".contains($0) }

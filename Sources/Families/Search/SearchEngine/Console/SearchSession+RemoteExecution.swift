@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// A real Elasticsearch gets four words: the method, the target, the type of the body, the body.
+/// Relays a request to a real Elasticsearch as four words: method, target, content type and body.
 extension SearchSession: RemoteExecution {
-  /// Their bodies are a JSON text a line.
+  /// The endpoints whose bodies are newline-delimited JSON.
   private static let listingPaths = ["_bulk", "_msearch"]
 
   func relay(_ statement: Span<UInt8>, parameters: Parameters, to server: any RemoteServer)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A name for indices that follow each other in time; the last one takes what comes.
+/// A named sequence of time-ordered backing indices. New documents go to the last one.
 ///
 ///     logs ─┬─ .ds-logs-000001     closed to new documents
 ///           └─ .ds-logs-000002     the write index
@@ -10,7 +10,7 @@ struct DataStream {
 
   let name: String
   var generation: Int
-  /// The oldest first.
+  /// The backing indices, oldest first.
   var indices: [String]
   let template: String
 
@@ -34,7 +34,7 @@ struct DataStream {
 
   var writeIndex: String { indices.last ?? "" }
 
-  /// As the log keeps it.
+  /// The data stream as stored in the log.
   var json: JSON {
     [
       "generation": .int(generation), "indices": .array(indices.map { .string($0) }),
@@ -42,7 +42,7 @@ struct DataStream {
     ]
   }
 
-  /// - Throws: unless a document says when it is of, and once.
+  /// - Throws: unless the document has exactly one `@timestamp` value.
   static func checkTimestamp(of document: JSON) throws(SearchFault) {
     guard let value = document.value(at: timestamp), value != .null else {
       throw SearchFault(
@@ -68,7 +68,7 @@ extension Catalog {
     entries[DataStream.kind]?[name].map { DataStream(name: name, $0) }
   }
 
-  /// The stream that an index belongs to.
+  /// The data stream that a backing index belongs to.
   func dataStream(ofIndex name: String) -> DataStream? {
     guard name.hasPrefix(".ds-"), let dash = name.lastIndex(of: "-") else { return nil }
     let stream = dataStream(String(name[..<dash].dropFirst(4)))

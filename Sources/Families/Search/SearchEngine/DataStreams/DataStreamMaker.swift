@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// Makes data streams, and gives them new indices.
+/// Creates, rolls over and deletes data streams.
 struct DataStreamMaker {
   let call: Call
 
   init(_ call: Call) { self.call = call }
 
-  /// The template that wants a name to be a stream.
+  /// The best matching index template, if it declares a data stream.
   private func template(for name: String) -> (name: String, template: JSON)? {
     guard let best = IndexMaker(call).composableTemplate(for: name),
       best.template["data_stream"] != nil
@@ -14,7 +14,7 @@ struct DataStreamMaker {
     return best
   }
 
-  /// - Returns: nil if no template wants it.
+  /// - Returns: nil if no data stream template matches the name.
   func makeWanted(_ name: String) throws(SearchFault) -> DataStream? {
     guard let template = template(for: name) else { return nil }
     let stream = DataStream(name: name, template: template.name)
@@ -56,8 +56,8 @@ struct DataStreamMaker {
       beneath: .init(mappings: mappings))
   }
 
-  /// Gives a stream a new index to write to.
-  /// - Returns: its name.
+  /// Creates a new write index for a data stream.
+  /// - Returns: the name of the new index.
   func rollOver(_ stream: DataStream) throws(SearchFault) -> String {
     var stream = stream
     stream.generation += 1
@@ -68,7 +68,7 @@ struct DataStreamMaker {
     return name
   }
 
-  /// Takes an index out of a stream before it is deleted.
+  /// Removes a backing index from its data stream before the index is deleted.
   func forget(_ name: String, in stream: DataStream) throws(SearchFault) {
     var stream = stream
     stream.indices.removeAll { $0 == name }

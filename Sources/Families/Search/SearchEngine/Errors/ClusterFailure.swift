@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// An error that only a cluster has, in Elasticsearch's wording.
+/// An error that occurs only in a cluster, in Elasticsearch's wording.
 package struct ClusterFailure {
   let fault: SearchFault
 
@@ -53,7 +53,7 @@ package struct ClusterFailure {
 extension SearchFault {
   private static let mappingUpdateType = "mapping_update"
 
-  /// Tells a primary that the master must add a document's new fields first.
+  /// Signals to a primary that the master must first add a document's new fields.
   static func mappingUpdate(adding fields: JSON) -> SearchFault {
     SearchFault(mappingUpdateType, "", details: [.init("fields", fields)])
   }

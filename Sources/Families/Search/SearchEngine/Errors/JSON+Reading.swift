@@ -1,11 +1,12 @@
 import DataFormats
 import EngineAPI
 
-/// How requests are read: Elasticsearch takes `"5"` for 5 and `"true"` for true nearly everywhere.
+/// Lenient accessors for requests. Elasticsearch accepts `"5"` for 5 and `"true"` for true nearly
+/// everywhere.
 extension JSON {
   var members: [Member] { if case .object(let members) = self { members } else { [] } }
 
-  /// Its text, on one line.
+  /// The value serialized on one line, as UTF-8.
   var bytes: [UInt8] {
     var bytes: [UInt8] = []
     bytes.reserveCapacity(1024)
@@ -15,7 +16,7 @@ extension JSON {
 
   var isObject: Bool { if case .object = self { true } else { false } }
 
-  /// A text, or the text of a number or of a truth value.
+  /// The value of a string, or the text of a number or a Boolean.
   var text: String? {
     switch self {
     case .string(let text): text
@@ -41,8 +42,8 @@ extension JSON {
     }
   }
 
-  /// A count among options, which Elasticsearch keeps in 32 bits.
-  /// - Parameter owner: what the options are of, for the error.
+  /// Reads a count option, which Elasticsearch stores in 32 bits.
+  /// - Parameter owner: the name of the enclosing object, for error messages.
   func count(
     _ name: String, _ standard: Int, from least: Int = 0, of owner: String? = nil
   ) throws(SearchFault) -> Int {
@@ -70,7 +71,7 @@ extension JSON {
     }
   }
 
-  /// The elements of an array; one value stands for an array of it.
+  /// The elements of an array. A single value is treated as a one-element array, and null as empty.
   var list: [JSON] {
     switch self {
     case .array(let values): values
@@ -79,7 +80,7 @@ extension JSON {
     }
   }
 
-  /// Names: `["a", "b"]` or `"a,b"`.
+  /// A list of names, given as `["a", "b"]` or `"a,b"`.
   var names: [String] {
     if case .string(let text) = self {
       return text.split(separator: ",").map { $0.trimmed }.filter { !$0.isEmpty }
@@ -87,7 +88,7 @@ extension JSON {
     return list.compactMap(\.text)
   }
 
-  /// A number as JSON writes it: `76.0`, as Elasticsearch does for doubles.
+  /// Formats a double as Elasticsearch does, such as `76.0`. A non-finite value becomes null.
   static func double(_ value: Double) -> JSON {
     value.isFinite ? .number(JavaNumber.text(value)) : .null
   }
@@ -96,7 +97,7 @@ extension JSON {
     value.isFinite ? .number(JavaNumber.text(value)) : .null
   }
 
-  /// Sets a member, at its place if there is one.
+  /// Sets a member. An existing member keeps its position.
   mutating func set(_ name: String, _ value: JSON) {
     var members = self.members
     if let place = members.firstIndex(where: { $0.name == name }) {
@@ -107,8 +108,7 @@ extension JSON {
     self = .object(members)
   }
 
-  /// The value behind names with dots between them, looked up in objects; of an array the first
-  /// element that has it.
+  /// The value at a dotted path through nested objects.
   func value(at path: String) -> JSON? {
     var current = self
     var rest = path[...]

@@ -1,4 +1,4 @@
-/// What `??` does, for a right side that throws: the operator would erase the type of its error.
+/// Replacements for `??` with a throwing right side, because the operator erases the error type.
 extension Optional {
   func or(_ other: @autoclosure () throws(SearchFault) -> Wrapped?) throws(SearchFault) -> Wrapped?
   {

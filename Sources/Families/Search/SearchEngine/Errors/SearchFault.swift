@@ -1,17 +1,17 @@
 import EngineAPI
 
-/// A request that failed, as Elasticsearch says it: a type, a reason, and a status of HTTP.
+/// A failed request in Elasticsearch's format: a type, a reason and an HTTP status.
 ///
-/// It is an answer like others. Only what has no such form (Ctrl-C, a disk that refuses) leaves the
-/// family as an ``EngineError``.
+/// It is returned as an ordinary response. Only errors that have no such form (Ctrl-C, a disk
+/// failure) propagate out of the engine as an ``EngineError``.
 final class SearchFault: Error {
   let type: String
   let reason: String
   let status: Int
-  /// The index that it is about.
+  /// The index that the error concerns.
   let index: String?
   let cause: SearchFault?
-  /// What stands beside type and reason.
+  /// Additional members of the error object, besides `type` and `reason`.
   let details: [JSON.Member]
   let engineError: EngineError?
   /// Whether the request names an analyzer, tokenizer or filter that is not defined.
@@ -29,7 +29,7 @@ final class SearchFault: Error {
     self.cause = cause
     self.details = details
     self.isMissingComponent = isMissingComponent
-    // An interrupt stays one, however it is wrapped.
+    // An interrupt must propagate even when it is wrapped in another error.
     self.engineError = engineError ?? cause?.engineError
   }
 
@@ -37,7 +37,7 @@ final class SearchFault: Error {
     self.init(error.code, error.message, status: 500, engineError: error)
   }
 
-  /// Type and reason, with what caused them.
+  /// The error object: its type, reason and chain of causes.
   var description: JSON {
     var members: [JSON.Member] = [.init("type", .string(type)), .init("reason", .string(reason))]
     if let index {
@@ -49,12 +49,12 @@ final class SearchFault: Error {
     return .object(members)
   }
 
-  /// The whole body of the answer.
+  /// The complete response body.
   var body: JSON {
     guard case .object(var members) = description else { return .null }
-    // What went wrong first is named again, as clients look for it there.
+    // Repeat the original error under `root_cause`, where clients look for it.
     let root = cause != nil && type == "search_phase_execution_exception" ? cause : self
-    // Shards that failed say why by themselves.
+    // Each entry of `failed_shards` already has its own reason.
     if members.contains(where: { $0.name == "failed_shards" }) {
       members.removeAll { $0.name == "caused_by" }
     }
@@ -67,8 +67,8 @@ final class SearchFault: Error {
     ]
   }
 
-  /// As a search answers that failed among the documents. What is wrong with the request itself is
-  /// said as it is.
+  /// The error wrapped as "all shards failed" if it occurred while searching a shard. An error in
+  /// the request itself is returned unchanged.
   var ofSearch: SearchFault {
     guard engineError == nil, ["query_shard_exception", "script_exception"].contains(type) else {
       return self
@@ -82,7 +82,7 @@ final class SearchFault: Error {
       details: [.init("phase", "query"), .init("grouped", true), .init("failed_shards", [shard])])
   }
 
-  // What is said at more than one place.
+  // Common errors.
 
   static func illegalArgument(_ reason: String, cause: SearchFault? = nil) -> SearchFault {
     SearchFault("illegal_argument_exception", reason, cause: cause)
@@ -113,7 +113,7 @@ final class SearchFault: Error {
     SearchFault("unsupported_operation_exception", "\(what) is not supported", status: 501)
   }
 
-  /// A conflict of versions or of sequence numbers.
+  /// A version or sequence number conflict.
   static func conflict(_ id: String, _ reason: String, index: String) -> SearchFault {
     SearchFault(
       "version_conflict_engine_exception", "[\(id)]: version conflict, \(reason)", status: 409,

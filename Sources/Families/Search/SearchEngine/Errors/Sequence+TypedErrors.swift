@@ -1,4 +1,4 @@
-/// What the standard library does for any error, for one type of it.
+/// Variants of `filter`, `compactMap` and `contains(where:)` that preserve a typed error.
 extension Sequence {
   func kept<Failure: Error>(_ isKept: (Element) throws(Failure) -> Bool) throws(Failure)
     -> [Element]

@@ -50,7 +50,7 @@ struct HighlightRequest {
       if try options.text("boundary_scanner_locale")?.hasPrefix("th") == true {
         try options.unsupported("boundary_scanner_locale")
       }
-      // Texts always come from the source, and phrases are not limited.
+      // Text always comes from `_source`, and the number of phrases is not limited.
       try options.hint(.flag, "force_source")
       try options.hint(.int, "phrase_limit")
       try options.unsupported("fragment_offset", "options")
@@ -77,7 +77,7 @@ struct HighlightRequest {
     }
     standard.escapesHTML = try options.choice("encoder", ["default", "html"]) == "html"
     try standard.read(options)
-    // An array of objects gives the fields an order.
+    // With an array of objects, the fields are highlighted in the given order.
     for member in (options.json("fields")?.list ?? []).flatMap(\.members) {
       var style = standard
       try Options.read(member.value, of: .object("highlight_field")) {

@@ -6,18 +6,18 @@ struct MarkedText {
   struct Mark {
     var range: Range<Int>
     var token: Int
-    /// Equal for the matches of one term or one pattern.
+    /// A key shared by all matches of the same term or pattern.
     var key: [UInt8]
     var boost: Float
     /// The number of the query's term, which selects a tag in the fast vector highlighter.
     var number: Int
-    /// The positions of the phrase that it is a part of.
+    /// The positions of the phrase that contains this match.
     var phrase: Range<Int>?
   }
 
   let units: [UInt16]
   let tokens: [(range: Range<Int>, position: Int, bytes: [UInt8])]
-  /// In the order of their ranges.
+  /// The matches, sorted by range.
   var marks: [Mark] = []
 
   init(_ text: String, _ analyzed: [AnalyzedToken], offsetMax: Int?) {

@@ -42,7 +42,7 @@ struct PlainFragmenter {
   /// The offsets at which fragments end.
   private func cuts(_ text: MarkedText) -> [Int] {
     guard style.fragmentCount > 0 else { return [] }
-    // For each term, the ends of the phrases that it is in, by their starts.
+    // For each term, the start and end positions of the phrases that contain it.
     var phraseEnds: [[UInt8]: [Int: Int]] = [:]
     for mark in text.marks.reversed() {
       guard let phrase = mark.phrase else { continue }

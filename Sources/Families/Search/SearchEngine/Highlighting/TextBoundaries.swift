@@ -3,12 +3,12 @@
 /// **Source:** the behavior of Java's `BreakIterator`, which differs from Unicode's rules: a line
 /// break does not end a sentence, and a hyphenated word is one word.
 struct TextBoundaries {
-  /// In order, from 0 through the length of the text.
+  /// The boundary offsets in ascending order, from 0 through the length of the text.
   private var offsets = [0]
   private let scalars: [Unicode.Scalar]
 
   private init(_ units: [UInt16], _ next: (TextBoundaries, Int) -> Int) {
-    // A surrogate stands in for a letter, so that offsets stay those of the code units.
+    // Replace each surrogate with a letter, so that offsets still count code units.
     scalars = units.map { Unicode.Scalar($0) ?? "ª" }
     // `next` gets a copy of `self`, which must not share the growing array.
     var found = [0]

@@ -78,7 +78,7 @@ struct UnifiedFragmenter {
 
   /// - Parameters:
   ///   - window: the sentences that the last fragment was cut from.
-  ///   - inner: the last fragment; becomes the one around `offset`.
+  ///   - inner: the previous fragment on input, and the fragment around `offset` on output.
   private func advance(
     _ window: inout Range<Int>, _ inner: inout Range<Int>, to offset: Int,
     _ sentences: TextBoundaries, _ words: TextBoundaries

@@ -2,9 +2,9 @@ import EngineAPI
 
 /// The indices that have each alias.
 struct AliasTable {
-  /// Each list is sorted by name.
+  /// The indices that have each alias, sorted by name.
   private var owners: [String: [SearchIndex]] = [:]
-  /// Those of them with `is_write_index: true`.
+  /// The indices that have each alias with `is_write_index: true`.
   private var writers: [String: [SearchIndex]] = [:]
 
   func owners(of alias: String) -> [SearchIndex] { owners[alias] ?? [] }

@@ -1,12 +1,12 @@
 import EngineAPI
 import UnicodeText
 
-/// Documents by their ids: a hash table with open addressing.
+/// An open-addressing hash table of documents, keyed by ID.
 ///
-/// A slot has its id's hash. So a search reads no document but the one that it finds, and a table
-/// that grows reads none.
+/// Each slot caches the hash of its ID, so a lookup reads only the document that it finds, and
+/// resizing reads none.
 ///
-/// Invariant: a third of the slots at least is free.
+/// Invariant: at least a third of the slots are free.
 struct DocumentTable {
   private struct Slot {
     var hash = 0
@@ -18,12 +18,12 @@ struct DocumentTable {
 
   var isEmpty: Bool { count == 0 }
 
-  /// Ascending.
+  /// All document IDs in ascending order.
   var ids: [String] { slots.compactMap(\.document?.id).sorted() }
 
   subscript(id: String) -> StoredDocument? { slots[place(of: id, Self.hash(id))].document }
 
-  /// - Returns: the document that had its id.
+  /// - Returns: the replaced document with the same ID, if any.
   @discardableResult
   mutating func put(_ document: StoredDocument) -> StoredDocument? {
     let hash = Self.hash(document.id)
@@ -35,7 +35,7 @@ struct DocumentTable {
     return before
   }
 
-  /// Takes a document out, and moves those behind it that were pushed away from their own slots.
+  /// Removes a document, and shifts displaced entries back to close the gap.
   mutating func remove(_ id: String) -> StoredDocument? {
     var gap = place(of: id, Self.hash(id))
     guard let removed = slots[gap].document else { return nil }
@@ -53,12 +53,12 @@ struct DocumentTable {
     return removed
   }
 
-  /// Texts are equal whose letters are only composed in other ways, so their hashes are, too.
+  /// Hashes the normalized ID, because canonically equivalent strings compare equal.
   private static func hash(_ id: String) -> Int {
     Int(truncatingIfNeeded: StableHash.hash(NormalizationForm.nfd.normalize(id)))
   }
 
-  /// The slot of an id, or the free one where it belongs.
+  /// The slot that holds an ID, or the free slot where it would be inserted.
   private func place(of id: String, _ hash: Int) -> Int {
     let mask = slots.count - 1
     var place = hash & mask
@@ -76,7 +76,7 @@ struct DocumentTable {
     for index in old.indices where old[index].document != nil {
       var place = old[index].hash & mask
       while slots[place].document != nil { place = (place + 1) & mask }
-      // A copy would count a reference, which lies in the document.
+      // Swap instead of copying, to avoid touching the document's reference count.
       swap(&slots[place], &old[index])
     }
   }

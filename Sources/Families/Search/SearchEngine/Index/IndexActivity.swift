@@ -1,4 +1,4 @@
-/// What the indices of one catalog report to it, so that a request need not examine all of them.
+/// Changes that a catalog's indices report to it, so that a request need not examine all of them.
 final class IndexActivity {
   /// The indices whose refresh time may have changed since the catalog last read it.
   var changedNames: [String] = []

@@ -1,14 +1,14 @@
 import EngineAPI
 import RegularExpressions
 
-/// Settings by their full names: `index.number_of_replicas: "1"`. All values are texts, as
-/// Elasticsearch keeps them, or lists of texts.
+/// Settings keyed by full name, such as `index.number_of_replicas: "1"`. As in Elasticsearch, all
+/// values are strings or lists of strings.
 struct IndexSettings {
   private(set) var values: [String: JSON] = [:]
 
   init() {}
 
-  /// Nested or with dots, with `index` before it or without.
+  /// Parses settings in nested or dotted form, with or without the `index.` prefix.
   init(_ json: JSON, prefix: String = "index.") {
     collect(json, "")
     var named: [String: JSON] = [:]
@@ -38,7 +38,7 @@ struct IndexSettings {
 
   func int(_ name: String, _ standard: Int) -> Int { values[name]?.int ?? standard }
 
-  /// - Parameter other: a value of null takes a setting away.
+  /// - Parameter other: the new settings. A null value removes a setting.
   mutating func merge(_ other: IndexSettings) {
     for (name, value) in other.values {
       guard case .null = value else { continue }
@@ -54,7 +54,7 @@ struct IndexSettings {
     .object(values.sorted { $0.key < $1.key }.map { .init($0.key, $0.value) })
   }
 
-  /// An object for each name before a dot.
+  /// The settings as nested objects, one level for each dot in a name.
   var nested: JSON {
     var result = JSON.object([])
     for (name, value) in values.sorted(by: { $0.key < $1.key }) {
@@ -88,7 +88,7 @@ struct IndexSettings {
     values["index.number_of_replicas"] = .string("\(least)")
   }
 
-  /// Refuses a wait for more copies of a shard than the index has.
+  /// Rejects a wait for more shard copies than the index has.
   /// - Parameter activeShards: a request's `wait_for_active_shards`.
   func check(activeShards: String?) throws(SearchFault) {
     let (setting, replicas) = (

@@ -1,4 +1,4 @@
-/// The hash that decides which shard a document is on, and which partition a term.
+/// The hash function that routes documents to shards and assigns terms to partitions.
 ///
 /// **Source:** Appleby, MurmurHash3 x86 32.
 enum Murmur3 {
@@ -23,7 +23,7 @@ enum Murmur3 {
     return Int32(bitPattern: hash ^ hash >> 16)
   }
 
-  /// Of a text as Java has it: two bytes a letter.
+  /// Hashes a string's UTF-16 code units, two bytes each, as Java represents it.
   static func hash(_ text: String) -> Int32 {
     hash(text.utf16.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] })
   }
@@ -42,7 +42,7 @@ enum Murmur3 {
     return count
   }
 
-  /// The shard of a document, or of what it is put next to.
+  /// The hash of a routing value, which defaults to the document ID, modulo `count`.
   static func shard(of routing: String, count: Int) -> Int {
     let remainder = Int(hash(routing)) % count
     return remainder < 0 ? remainder + count : remainder

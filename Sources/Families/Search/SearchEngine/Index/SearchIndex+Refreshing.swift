@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Refreshes and merges, which decide what searches see.
+/// Refreshes and merges, which determine the segments that searches see.
 extension SearchIndex {
-  /// Whether a search would see something else behind a refresh.
+  /// Whether a refresh would change the data visible to searches.
   var hasChanges: Bool { builder.count > 0 || !pendingDeletions.isEmpty }
 
-  /// - Parameter budget: a merge for which it has no memory waits for a later refresh.
+  /// - Parameter budget: a merge that exceeds its memory limit is deferred to a later refresh.
   func refresh(now: Int64, _ budget: StatementBudget? = nil) {
     if let access { return access.refresh(self) }
     dirtySinceMilliseconds = nil
@@ -26,7 +26,7 @@ extension SearchIndex {
     mergeIfNeeded(budget)
   }
 
-  /// Makes a segment of what the builder holds, without what is not current any more.
+  /// Builds a segment from the buffered documents, omitting replaced and deleted ones.
   private func adoptWaiting() {
     guard builder.count > 0 else { return }
     var segment = builder.build(number: nextSegmentNumber)
@@ -54,8 +54,8 @@ extension SearchIndex {
     ownReaders.insert(reader, at: place ?? ownReaders.count)
   }
 
-  /// Ten neighbours of up to the same number of digits become one, so that documents keep their
-  /// order. A large one waits for a second of its size.
+  /// Merges ten or more adjacent segments up to a size tier (the digit count of their size), which
+  /// preserves document order. A large segment is merged only with another of its tier.
   private func mergeIfNeeded(_ budget: StatementBudget?) {
     var digits = 1
     while digits < 12 {
@@ -72,12 +72,12 @@ extension SearchIndex {
     }
   }
 
-  /// The memory that a merge allocates, about.
+  /// An estimate of the memory that a merge allocates.
   func mergeSizeBytes(_ range: Range<Int>) -> Int {
     ownReaders[range].reduce(0) { $0 + 2 * $1.segment.indexSizeBytes + 32 * $1.segment.count }
   }
 
-  /// Makes one segment of several neighbours.
+  /// Merges a range of adjacent segments into one.
   func merge(_ range: Range<Int>) {
     guard range.count > 1 || range.count == 1 && !ownReaders[range.lowerBound].isWhole else {
       return
@@ -90,27 +90,28 @@ extension SearchIndex {
     adopt(merged, at: range.lowerBound)
   }
 
-  /// Documents that a search finds at most.
+  /// The number of documents visible to searches.
   var visibleCount: Int { readers.reduce(0) { $0 + $1.rootCount } }
 
-  /// When a search finds what has changed; nil if there is nothing, or if it never does.
+  /// The time from which a search triggers a refresh; nil if there are no changes or automatic
+  /// refresh is disabled.
   var refreshDueMilliseconds: Int64? {
     guard hasChanges, let since = dirtySinceMilliseconds else { return nil }
     return refreshIntervalMilliseconds.map { since &+ $0 }
   }
 
-  /// Nil for never.
+  /// The refresh interval; nil if automatic refresh is disabled.
   private var refreshIntervalMilliseconds: Int64? {
     let interval = (settings["index.refresh_interval"]?.text).flatMap(Duration.milliseconds) ?? 1000
     return interval < 0 ? nil : Int64(clampedTo: min(interval, 1e18))
   }
 
-  /// When changes become a segment though nobody searches. Documents that come in without a pause
-  /// wait for its end, unless the index has an interval of its own: one large segment is made and
-  /// searched faster than many small ones.
+  /// The time of the next background refresh. Unless the index sets its own interval, it waits for
+  /// a pause in indexing, because one large segment is faster to build and search than many small
+  /// ones.
   ///
-  /// **Source:** Elasticsearch, `index.search.idle.after`. Differs: there an index counts as idle
-  /// 30 seconds after the last search.
+  /// **Source:** Elasticsearch, `index.search.idle.after`. Differs: Elasticsearch considers an
+  /// index idle 30 seconds after the last search.
   var unaskedRefreshMilliseconds: Int64? {
     guard let due = refreshDueMilliseconds, let interval = refreshIntervalMilliseconds else {
       return nil
@@ -121,9 +122,9 @@ extension SearchIndex {
     return isEager ? due : max(due, changedMilliseconds &+ interval)
   }
 
-  /// Whether enough words wait for a segment of their own.
+  /// Whether the buffer has enough tokens to force a new segment.
   var isFull: Bool { builder.wordCount >= Self.waitingWordCountMax }
 
-  /// What changed without being seen yet.
+  /// The number of deletions that are not yet visible to searches.
   var pendingDeletionCount: Int { pendingDeletions.count }
 }

@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// An index: its documents, and the segments that they are found in.
+/// An index: its documents, and the segments that make them searchable.
 ///
-///     index ─► current versions (read by id at once)
+///     index ─► current versions (real-time get by ID)
 ///         └──► builder ── refresh ──► segment ─┬─► search
-///                                     segment ─┤      merges make one of ten
+///                                     segment ─┤      ten segments merge into one
 ///
 /// Invariants:
-/// 1. A document is in ``documents`` in its newest version, and in at most one live place.
-/// 2. What a search sees changes by ``refresh()`` only.
+/// 1. ``documents`` has each document's newest version, and a document has at most one live copy.
+/// 2. Only ``refresh()`` changes the data that searches see.
 final class SearchIndex {
   static let mergedCount = 10
-  /// So many words that wait become a segment, searched or not: they take 12 bytes each.
+  /// This many buffered tokens (12 bytes each) force a refresh, even without a search.
   static let waitingWordCountMax = 8 << 20
-  /// Replaced versions stay in the builder until a refresh, which this many bytes of them force.
+  /// Replaced versions stay in the builder until a refresh. This many bytes of them force one.
   static let staleSizeBytesMax = 8 << 20
 
   let name: String
@@ -23,18 +23,18 @@ final class SearchIndex {
   private(set) var mapping: Mapping
   var aliases: [String: JSON]
   var isClosed = false
-  /// When another index took its place behind an alias; nil until then.
+  /// The time of the rollover that replaced this index as an alias's write index; nil before that.
   var rolledOverMilliseconds: Int64?
   private(set) var analysis: FieldAnalysis
 
   /// The newest version of each document.
   private(set) var documents = DocumentTable()
-  /// Versions that were deleted a short while ago.
+  /// The versions of recently deleted documents.
   private var deletions: [String: (version: Int64, milliseconds: Int64)] = [:]
-  /// The same in the order of their times, including entries that later writes have outdated.
+  /// Recent deletions in time order, including entries that later writes have superseded.
   private var deletionQueue: ArraySlice<(id: String, milliseconds: Int64)> = []
   private(set) var nextSequenceNumber: Int64 = 0
-  /// Set while the index is in a catalog.
+  /// The change tracker of the catalog that contains the index, if any.
   var activity: IndexActivity?
   /// Whether the index is among ``IndexActivity/changedNames``.
   var isReported = false
@@ -46,32 +46,33 @@ final class SearchIndex {
 
   var ownReaders: [SegmentReader] = []
   var readers: [SegmentReader] { access?.readers(of: self) ?? ownReaders }
-  /// Takes up what comes; the next refresh makes a segment of it.
+  /// Buffers new documents until the next refresh turns them into a segment.
   var builder = SegmentBuilder()
-  /// How many of the builder's documents have been replaced or deleted since.
+  /// The number of buffered documents that have since been replaced or deleted.
   var staleCount = 0
   var staleSizeBytes = 0
   /// The document that was written last, for views; nil once it is deleted.
   private(set) var lastDocument: StoredDocument?
-  /// Searches find them until the next refresh; a merge may move them.
+  /// Deleted or replaced documents that stay searchable until the next refresh. A merge may move
+  /// them.
   var pendingDeletions: [StoredDocument] = []
   var segmentCount = 0
   /// The shards of an index use different numbers, because a search combines their segments.
   var nextSegmentNumber: Int { segmentCount * segmentStride + (shard?.number ?? 0) }
   private var segmentStride: Int { shard == nil ? 1 : shardCount }
-  /// When the first change came that no search sees yet.
+  /// The time of the oldest change that is not yet searchable.
   var dirtySinceMilliseconds: Int64?
   var changedMilliseconds: Int64 = 0
-  /// For ``Inspection``: how many segments were made of others.
+  /// The number of segment merges, for views.
   var mergeCount = 0
   var refreshCount = 0
   var operations = OperationCounts()
-  /// Documents that have been indexed since segments were written to the disk.
+  /// The number of documents indexed since the segments were last saved to disk.
   private(set) var unsavedCount = 0
-  /// Some were indexed before the mapping had fields that they have values for. Indexed anew they
-  /// would be found by these as well.
+  /// Whether some documents were indexed before their fields were mapped. Reindexing them would
+  /// make those fields searchable.
   private(set) var hasOlderDocuments = false
-  /// Some of these wait in the builder, so that no file of segments has them.
+  /// Whether some documents that predate the mapping are still buffered, and so in no segment file.
   var hasOlderWaiting = false
 
   init(
@@ -91,7 +92,7 @@ final class SearchIndex {
     noteSettings()
   }
 
-  /// The same documents with another mapping, for a search.
+  /// Creates a view of the same documents under another mapping, for one search.
   init(_ other: SearchIndex, seenWith mapping: Mapping) {
     (name, uuid) = (other.name, other.uuid)
     creationMilliseconds = other.creationMilliseconds
@@ -102,7 +103,7 @@ final class SearchIndex {
     access = other.access
   }
 
-  /// - Throws: if a field's analyzer can't be made.
+  /// - Throws: if a field's analyzer cannot be built.
   static func check(_ fields: [Field], _ analysis: FieldAnalysis) throws(SearchFault) {
     for field in fields.sorted(by: { $0.name < $1.name }) {
       _ = try analysis.indexAnalyzer(for: field)
@@ -114,7 +115,7 @@ final class SearchIndex {
   var replicaCount: Int { settings.int("index.number_of_replicas", 1) }
   var isHidden: Bool { settings["index.hidden"]?.bool ?? false }
 
-  /// Whether every document must say when it is of.
+  /// Whether the index backs a data stream, so that every document needs a timestamp.
   private(set) var isInDataStream = false
   private(set) var blocks: [IndexBlock] = []
   /// `_routing.required` of the mapping.
@@ -122,7 +123,7 @@ final class SearchIndex {
   /// `index.write.wait_for_active_shards`.
   private(set) var activeShards: String?
 
-  /// What every change to a document asks for is looked up once.
+  /// Caches the settings that every document write reads.
   private func noteSettings() {
     isInDataStream = mapping.description["_data_stream_timestamp"]?["enabled"]?.bool ?? false
     requiresRouting = mapping.description["_routing"]?["required"]?.bool ?? false
@@ -130,12 +131,12 @@ final class SearchIndex {
     blocks = IndexBlock.allCases.filter { settings[$0.setting]?.bool == true }
   }
 
-  /// Changes settings, fields or other names, all or none.
+  /// Atomically updates the settings, the mapping, or both.
   func change(settings: IndexSettings? = nil, mapping: Mapping? = nil) throws(SearchFault) {
     let newSettings = settings ?? self.settings
     var newMapping = mapping ?? self.mapping
     newMapping.settings = settings.map { MappingSettings($0) } ?? self.mapping.settings
-    // New fields need no new analyzers.
+    // Reuse the analyzer registry unless the settings change.
     let registry =
       settings == nil
       ? analysis.registry
@@ -153,7 +154,7 @@ final class SearchIndex {
     for position in ownReaders.indices { ownReaders[position].load(newMapping.fielddataFields) }
   }
 
-  /// Everything but the documents.
+  /// The index metadata, without the documents.
   var description: JSON {
     var json: JSON = [
       "uuid": .string(uuid), "created": .int(creationMilliseconds), "settings": settings.flat,
@@ -168,17 +169,17 @@ final class SearchIndex {
 
   // Documents.
 
-  /// The version that a document had when it was deleted a short while ago; 0 if there was none.
+  /// The last version of a recently deleted document; 0 if there is none.
   func lastVersion(ofDeleted id: String) -> Int64 {
     deletions.isEmpty ? 0 : deletions[id]?.version ?? 0
   }
 
-  /// The same for all of them, in order.
+  /// The last versions of all recently deleted documents, sorted by ID.
   var deletedVersions: [(id: String, version: Int64)] {
     deletions.sorted { $0.key < $1.key }.map { ($0.key, $0.value.version) }
   }
 
-  /// Gives out no number of a change below another one.
+  /// Ensures that future sequence numbers are at least `sequenceNumber`.
   func goOn(from sequenceNumber: Int64) {
     nextSequenceNumber = max(nextSequenceNumber, sequenceNumber)
   }
@@ -202,8 +203,8 @@ final class SearchIndex {
     noteChange(now)
   }
 
-  /// Indexes a stored document while a folder opens. The budget never refuses it, but makes
-  /// segments smaller when memory is short.
+  /// Indexes a stored document while the database opens. The budget never rejects it, but low
+  /// memory results in smaller segments.
   func index(
     _ document: StoredDocument, _ parts: [ParsedDocument], _ analysis: FieldAnalysis, now: Int64,
     _ budget: StatementBudget
@@ -214,14 +215,14 @@ final class SearchIndex {
     if isFull || builder.isShortOfMemory(budget) { refresh(now: now, budget) }
   }
 
-  /// Takes up a document that is on the disk. Whoever does so makes it found, too.
+  /// Registers a document loaded from disk. The caller must also make it searchable.
   func adopt(_ document: StoredDocument) {
     documents.put(document)
     if !deletions.isEmpty { deletions[document.id] = nil }
     nextSequenceNumber = max(nextSequenceNumber, document.sequenceNumber + 1)
   }
 
-  /// Takes over segments from the disk. Documents that are gone since have no ``StoredDocument``.
+  /// Installs segments loaded from disk. Documents deleted since have no ``StoredDocument``.
   func install(_ segments: [Segment]) {
     for segment in segments {
       segmentCount = max(segmentCount, segment.number / segmentStride + 1)
@@ -235,7 +236,7 @@ final class SearchIndex {
     ownReaders.removeAll { $0.live.count == 0 }
   }
 
-  /// All segments are on the disk. What waits for a refresh is in none.
+  /// Records that all segments were saved to disk. Buffered documents remain unsaved.
   func noteSaved() {
     unsavedCount = builder.rootCount
     hasOlderDocuments = hasOlderWaiting
@@ -256,14 +257,14 @@ final class SearchIndex {
     reportChange()
   }
 
-  /// Tells the catalog that the time of the next refresh may have changed.
+  /// Notifies the catalog that the time of the next refresh may have changed.
   func reportChange() {
     guard !isReported, let activity else { return }
     isReported = true
     activity.changedNames.append(name)
   }
 
-  /// Forgets the versions of documents that were deleted more than `index.gc_deletes` ago.
+  /// Discards the versions of documents that were deleted more than `index.gc_deletes` ago.
   func expireDeletions(now: Int64) {
     guard !deletionQueue.isEmpty else { return }
     let kept = settings["index.gc_deletes"]?.text.flatMap { Duration.milliseconds($0) } ?? 60_000
@@ -285,11 +286,11 @@ final class SearchIndex {
     }
   }
 
-  /// Documents that no search finds yet, in their newest versions.
+  /// The newest versions of the documents that are not yet searchable.
   var waitingDocuments: [StoredDocument] {
     builder.stored.compactMap { $0 }.filter { documents[$0.id] === $0 }
   }
 
-  /// How many current documents wait for a refresh.
+  /// The number of current documents that are not yet searchable.
   var unsearchableCount: Int { max(0, builder.rootCount - staleCount) }
 }

@@ -11,7 +11,7 @@ struct Setting {
 
   let name: String
   let form: Form
-  /// Nil if `include_defaults` does not show it.
+  /// The default value; nil if `include_defaults` does not show it.
   let standard: JSON?
   let isDynamic: Bool
 
@@ -63,7 +63,7 @@ struct Setting {
       Setting("index.lifecycle.origination_date", .number),
     ] + IndexBlock.allCases.map { Setting($0.setting, .flag, "false") }
 
-  /// These tune storage, caches and logs, and have no effect.
+  /// Settings that tune storage, caches and logs. They are accepted but have no effect.
   private static let hints: [Setting] = [
     fixed("index.codec", .choice(["default", "best_compression"]), "default"),
     fixed("index.routing_partition_size", .int(from: 1), "1"),
@@ -83,14 +83,14 @@ struct Setting {
 
   static let ofIndex = honored + hints
 
-  /// Groups of hints, whose members are not checked one by one.
+  /// Groups of ignored settings, whose members are not checked individually.
   private static let indexHintGroups = [
     "index.routing.allocation.", "index.routing.rebalance.", "index.merge.",
     "index.search.slowlog.", "index.indexing.slowlog.", "index.translog.retention.",
     "index.translog.generation", "index.soft_deletes.retention",
   ]
 
-  /// Groups that have readers of their own, and cannot change while the index is open.
+  /// Setting groups that are parsed separately and cannot change while the index is open.
   static let definitionGroups = ["index.analysis.", "index.similarity."]
 
   static let ofCluster: [Setting] = [

@@ -1,19 +1,19 @@
-/// Takes a text apart at the marks between its parts: `%{date} [%{level}] %{text}`.
+/// Splits a string at the delimiters between its keys: `%{date} [%{level}] %{text}`.
 ///
-/// | key | does |
+/// | key | meaning |
 /// | --- | --- |
-/// | `%{name}` | takes all up to the next mark |
-/// | `%{name->}` | passes over marks that are repeated behind it |
-/// | `%{+name}`, `%{+name/2}` | adds to a part, in an order of its own |
-/// | `%{?name}`, `%{}` | takes nothing |
-/// | `%{*name}`, `%{&name}` | name and value of a part that the text names |
+/// | `%{name}` | captures everything up to the next delimiter |
+/// | `%{name->}` | also skips repeats of the delimiter |
+/// | `%{+name}`, `%{+name/2}` | appends to a field, optionally in a given order |
+/// | `%{?name}`, `%{}` | matches but captures nothing |
+/// | `%{*name}`, `%{&name}` | take a field's name and its value from the input |
 struct DissectPattern {
   private struct Key {
     var name: String
     var sign: Character?
     var order = 0
     var skipsRepeated = false
-    /// What stands behind it; empty at the end.
+    /// The delimiter after the key; empty at the end of the pattern.
     var mark = ""
   }
 
@@ -53,7 +53,7 @@ struct DissectPattern {
     }
   }
 
-  /// The parts that every text has.
+  /// The field names that every match produces.
   var names: [String] {
     var names: [String] = []
     for key in keys where key.sign == nil || key.sign == "+" {
@@ -62,7 +62,7 @@ struct DissectPattern {
     return names
   }
 
-  /// - Returns: names and values in the order of their first places; nil if the text does not fit.
+  /// - Returns: names and values in order of first occurrence; nil if the text does not match.
   func match(_ text: String) -> [(name: String, value: String)]? {
     guard text.hasPrefix(lead) else { return nil }
     var rest = text.dropFirst(lead.count)

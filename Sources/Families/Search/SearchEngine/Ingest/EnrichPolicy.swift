@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// Which values of other documents are added to one that has the same value in a field.
+/// An enrich policy, which adds fields from other documents that match on a field's value.
 ///
 ///     users: {email, name} ─ _execute ─► .enrich-users ─► {"user": {"email", "name"}}
 struct EnrichPolicy {
   static let kind = "enrich"
 
   let name: String
-  /// `{"indices": …, "match_field": …, "enrich_fields": […]}`
+  /// The policy definition: `{"indices": …, "match_field": …, "enrich_fields": […]}`.
   let json: JSON
 
   var indexName: String { ".enrich-" + name }
@@ -18,7 +18,7 @@ struct EnrichPolicy {
     self.json = json
   }
 
-  /// - Parameter body: `{"match": {…}}`
+  /// - Parameter body: the request body, `{"match": {…}}`.
   init(_ name: String, body: JSON) throws(SearchFault) {
     guard let member = body.members.first else {
       throw .illegalArgument("at least one policy type must be defined")
@@ -40,7 +40,7 @@ struct EnrichPolicy {
     self.init(name, member.value)
   }
 
-  /// Copies what the policy needs of its indices.
+  /// Builds the enrich index by copying the required fields from the source indices.
   func execute(_ call: Call) throws(SearchFault) {
     let indices = json["indices"]?.names ?? []
     _ = try call.searched(indices.joined(separator: ","))
@@ -65,14 +65,14 @@ struct EnrichPolicy {
       RESTRequest(
         method: "POST", address: "/_reindex?refresh=true", body: Array(request.serialized().utf8)),
       [:])
-    // What is copied is kept, also if the rest can't be: the log must have it.
+    // Log the documents copied so far even if the copy fails, because they are not rolled back.
     defer { for change in copy.changes { call.note(change) } }
     let status = try ByQueryAction(copy, ByQueryRequest(.reindex, copy)).run()
     guard let cause = status.failures.first?["cause"] else { return }
     throw SearchFault(cause["type"]?.text ?? "", cause["reason"]?.text ?? "", status: status.code)
   }
 
-  /// What documents with a value have to add.
+  /// The enrich documents whose match field equals `text`.
   func values(for text: String, _ catalog: Catalog, countMax: Int) throws(SearchFault) -> [JSON] {
     guard let index = catalog.indices[indexName] else {
       throw .illegalArgument("no enrich index exists for policy with name [\(name)]")

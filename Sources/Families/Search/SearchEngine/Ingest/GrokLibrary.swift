@@ -1,4 +1,4 @@
-/// The patterns that grok knows by their names.
+/// The built-in named grok patterns.
 ///
 /// **Source:** the names and meanings of Logstash's core patterns.
 enum GrokLibrary {
@@ -23,7 +23,7 @@ enum GrokLibrary {
     "HOSTNAME": #"\b[0-9A-Za-z][0-9A-Za-z-]{0,62}(?:\.[0-9A-Za-z][0-9A-Za-z-]{0,62})*\.?"#,
     "HOST": "%{HOSTNAME}", "IPORHOST": "%{IP}|%{HOSTNAME}", "HOSTPORT": "%{IPORHOST}:%{POSINT}",
     "MAC": "(?:[A-Fa-f0-9]{2}[:-]){5}[A-Fa-f0-9]{2}",
-    // Places.
+    // Paths and URIs.
     "PATH": "%{UNIXPATH}|%{WINPATH}", "UNIXPATH": #"(?:/[\w_%!$@:.,+~-]*)+"#,
     "WINPATH": #"(?:[A-Za-z]+:|\\)(?:\\[^\\?*]*)+"#, "URIPROTO": "[A-Za-z][A-Za-z0-9+.-]+",
     "URIHOST": "%{IPORHOST}(?::%{POSINT})?", "URIPATH": #"(?:/[A-Za-z0-9$.+!*'(){},~:;=@#%&_-]*)+"#,

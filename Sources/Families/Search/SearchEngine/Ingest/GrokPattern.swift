@@ -1,9 +1,10 @@
 import EngineAPI
 import RegularExpressions
 
-/// A regular expression made of named ones: `%{IP:client} %{WORD:method} %{NUMBER:bytes:int}`.
+/// A regular expression composed of named patterns: `%{IP:client} %{WORD:method}
+/// %{NUMBER:bytes:int}`.
 ///
-/// Names stand for expressions that may have names in them again.
+/// A pattern's definition can refer to other named patterns.
 struct GrokPattern {
   private struct Group {
     var index: Int
@@ -14,7 +15,7 @@ struct GrokPattern {
   private let groups: [Group]
   private let expression: Pattern
 
-  /// - Parameter definitions: patterns of the request, by their names.
+  /// - Parameter definitions: the request's custom patterns, keyed by name.
   init(_ source: String, _ definitions: [String: String] = [:]) throws(SearchFault) {
     var expansion = Expansion(definitions: definitions)
     try expansion.add(Array(source), depth: 0)
@@ -36,7 +37,7 @@ struct GrokPattern {
     return Group(index: index, name: name, type: parts.dropFirst().first)
   }
 
-  /// What a query has of it, each name once.
+  /// The ES|QL columns that the pattern produces, without duplicates.
   var columns: [(name: String, type: ESQLType)] {
     var columns: [(name: String, type: ESQLType)] = []
     for group in groups where !columns.contains(where: { $0.name == group.name }) {
@@ -53,7 +54,7 @@ struct GrokPattern {
     return columns
   }
 
-  /// - Returns: names and values, in order; nil if the text does not fit.
+  /// - Returns: the captured names and values, in order; nil if the text does not match.
   func match(_ text: String, _ budget: StatementBudget) throws(SearchFault) -> [(
     name: String, value: JSON
   )]? {
@@ -71,7 +72,7 @@ struct GrokPattern {
     }
   }
 
-  /// The text with something in the place of each named part that is found.
+  /// Replaces each named capture in the text with the result of `replacement`.
   func replace(
     in text: String, _ budget: StatementBudget, by replacement: (String) -> String
   ) throws(SearchFault) -> String {
@@ -87,7 +88,7 @@ struct GrokPattern {
     return String(decoding: result + bytes[end...], as: UTF8.self)
   }
 
-  /// Puts expressions in the place of names.
+  /// Expands pattern references into their regular expressions.
   private struct Expansion {
     let definitions: [String: String]
     var text = ""
@@ -118,7 +119,7 @@ struct GrokPattern {
       }
     }
 
-    /// `NAME`, `NAME:field`, `NAME:field:type`
+    /// Expands a reference of the form `NAME`, `NAME:field` or `NAME:field:type`.
     private mutating func add(reference: String, depth: Int) throws(SearchFault) {
       let parts = reference.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
       guard let definition = definitions[parts[0]] ?? GrokLibrary.patterns[parts[0]] else {

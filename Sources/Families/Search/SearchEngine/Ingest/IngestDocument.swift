@@ -1,16 +1,17 @@
 import EngineAPI
 
-/// A document on its way through a pipeline: its source, and what is known of it besides.
+/// A document in an ingest pipeline: its source and its metadata.
 struct IngestDocument {
   private(set) var source: JSON
-  /// `_index`, `_id`, `_routing`, `_version`, and `_ingest` with what pipelines know.
+  /// The metadata fields `_index`, `_id`, `_routing`, `_version` and `_ingest`.
   private(set) var metadata: JSON
   var isDropped = false
-  /// Another index is to have it, and the rest of the pipeline is not for it.
+  /// Whether a `reroute` processor has redirected the document, which skips the rest of the
+  /// pipeline.
   var isRerouted = false
 
   private static let stepCountMax = 100
-  /// As large as a request may be.
+  /// The document size limit, which equals the request size limit.
   static let sizeBytesMax = 100 << 20
 
   private static let metadataNames = [
@@ -32,7 +33,7 @@ struct IngestDocument {
       ].compactMap { $0 })
   }
 
-  /// What stands at a path; `_source.` before it means nothing.
+  /// Splits a field path into its steps, ignoring a leading `_source.` or `ctx.`.
   private func place(_ path: String) throws(SearchFault) -> (isMetadata: Bool, steps: [String]) {
     var steps = path.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
     guard !path.isEmpty, !steps.contains("") else {
@@ -54,7 +55,7 @@ struct IngestDocument {
     return current
   }
 
-  /// - Throws: if processors have made it larger than any document may be.
+  /// - Throws: if processors have grown the document beyond the size limit.
   func checkSize() throws(SearchFault) {
     var left = Self.sizeBytesMax
     guard source.fits(into: &left) else { throw Self.tooLarge }
@@ -62,7 +63,7 @@ struct IngestDocument {
 
   private static let tooLarge = SearchFault.illegalArgument("the document is larger than 100 MiB")
 
-  /// Takes away a member whose name has dots in it.
+  /// Removes a top-level member by its literal name, which may contain dots.
   mutating func removeWhole(_ name: String) { source = source.without(name) }
 
   func has(_ path: String) -> Bool { (try? value(at: path)) != nil }
@@ -93,7 +94,7 @@ struct IngestDocument {
     }
   }
 
-  /// Puts a value at a path, and makes the objects on the way.
+  /// Sets the value at a path, creating intermediate objects as needed.
   mutating func set(_ path: String, _ value: JSON) throws(SearchFault) {
     try change(path) { _ in value }
   }
@@ -103,7 +104,7 @@ struct IngestDocument {
     try change(path) { _ in nil }
   }
 
-  /// - Parameter body: takes what stands there, and gives what is to stand there; nil for nothing.
+  /// - Parameter body: maps the current value to the new one. Nil means that there is no value.
   mutating func change(_ path: String, _ body: (JSON?) throws(SearchFault) -> JSON?)
     throws(SearchFault)
   {
@@ -141,12 +142,12 @@ struct IngestDocument {
 
   // Scripts and templates.
 
-  /// As scripts see it: `ctx.user`, `ctx._index`.
+  /// The document as a script's `ctx` variable: `ctx.user`, `ctx._index`.
   var context: ScriptMap {
     ScriptMap((source.members + metadata.members).map { ($0.name, ScriptValue($0.value)) })
   }
 
-  /// Takes up what a script has made of it.
+  /// Updates the document from the `ctx` map that a script has modified.
   mutating func read(_ context: ScriptMap) throws(SearchFault) {
     var (own, others): ([JSON.Member], [JSON.Member]) = ([], [])
     for (name, value) in context.entries {
@@ -185,8 +186,8 @@ struct IngestDocument {
 }
 
 extension JSON {
-  /// Takes a value's size away from what is left.
-  /// - Returns: false once nothing is.
+  /// Subtracts the value's size from a remaining byte budget.
+  /// - Returns: false once the budget is exhausted.
   func fits(into leftBytes: inout Int) -> Bool {
     leftBytes -= 8
     switch self {
@@ -203,7 +204,7 @@ extension JSON {
     return leftBytes > 0
   }
 
-  /// The class that Java has for a value, as errors name it.
+  /// The name of the value's Java class, for error messages.
   var javaType: String {
     switch self {
     case .null: return "null"

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Finds pipelines by their names, and runs documents through them.
+/// Looks up ingest pipelines by name and runs documents through them.
 ///
 ///     document ─► set ─► grok ──────► date ─► index
 ///                          └ fails ─► on_failure
@@ -9,7 +9,7 @@ final class IngestPipelines {
 
   let call: Call
   private var known: [String: Definition] = [:]
-  /// Pipelines that a document is in, the outermost first.
+  /// The names of the running pipelines, outermost first.
   private var open: [String] = []
 
   struct Definition {
@@ -21,7 +21,7 @@ final class IngestPipelines {
         "pipeline doesn't support one or more provided configuration parameters [\($0.name)]"
       }
       let lists = try Options.read(json, of: owner) { (options) throws(SearchFault) in
-        // These are stored and shown.
+        // These options are only stored and displayed.
         try options.hint(.text, "description")
         try options.hint(.int, "version")
         try options.hint(.object, "_meta")
@@ -51,8 +51,8 @@ final class IngestPipelines {
     return [first, settings["index.final_pipeline"]?.text].contains { $0 ?? "_none" != "_none" }
   }
 
-  /// Runs the request's or the default pipeline, then the final pipeline of the index that the
-  /// document has by then.
+  /// Runs the request's pipeline or the default one, then the final pipeline of the document's
+  /// resulting index.
   func run(_ document: inout IngestDocument, _ options: WriteOptions) throws(SearchFault) {
     var index: String { document.metadata["_index"]?.text ?? "" }
     let first = options.pipeline ?? settings(of: index)["index.default_pipeline"]?.text
@@ -70,7 +70,7 @@ final class IngestPipelines {
     }
   }
 
-  /// Those of an index, or those that templates would give it.
+  /// The settings of an index, or those that templates would give it if it does not exist.
   private func settings(of name: String) -> IndexSettings {
     let target =
       call.catalog.indices[name] ?? call.catalog.dataStream(name).flatMap {
@@ -128,7 +128,7 @@ final class IngestPipelines {
     }
   }
 
-  /// - Returns: false if its condition does not hold.
+  /// - Returns: false if the processor's `if` condition is not met.
   @discardableResult
   func run(_ processor: Processor, _ document: inout IngestDocument) throws(SearchFault) -> Bool {
     if let condition = processor.condition {
@@ -139,7 +139,7 @@ final class IngestPipelines {
     return true
   }
 
-  /// With the processor that it comes from; the innermost one counts.
+  /// Tags an error with the processor that raised it, unless an inner processor already has.
   private static func named(_ error: SearchFault, _ processor: Processor) -> SearchFault {
     guard !error.details.contains(where: { $0.name == "processor_type" }) else { return error }
     let tag = processor.tag.map { [JSON.Member("processor_tag", .string($0))] } ?? []

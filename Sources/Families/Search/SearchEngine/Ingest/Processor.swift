@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A step of a pipeline.
+/// One step of an ingest pipeline.
 struct Processor {
   typealias Action = (inout IngestDocument, IngestPipelines) throws(SearchFault) -> Void
 
@@ -9,7 +9,7 @@ struct Processor {
   let description: String?
   let condition: Script?
   let ignoresFailure: Bool
-  /// What is done if it fails; nil if that ends the pipeline.
+  /// The processors to run if this one fails; nil if a failure ends the pipeline.
   let onFailure: [Processor]?
   let action: Action
 
@@ -19,13 +19,14 @@ struct Processor {
     .merging(parsingMakers) { first, _ in first }.merging(enrichMakers) { first, _ in first }
     .merging(networkMakers) { first, _ in first }.merging(shapeMakers) { first, _ in first }
 
-  /// Those that need what one process does not have, or tables that nobody has written yet.
+  /// Unsupported processors, which need external services or lookup tables that Loupe lacks.
   private static let missing: Set<String> = [
     "geoip", "user_agent", "attachment", "inference", "registered_domain",
     "set_security_user",
   ]
 
-  /// - Parameter list: `[{"set": {"field": …, "value": …}}, …]`; an object may have several.
+  /// - Parameter list: `[{"set": {"field": …, "value": …}}, …]`. One object may define several
+  ///   processors.
   static func read(_ list: [JSON], _ budget: StatementBudget) throws(SearchFault) -> [Processor] {
     var processors: [Processor] = []
     for json in list {

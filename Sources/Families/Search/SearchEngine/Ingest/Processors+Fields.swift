@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Processors that move values about.
+/// Processors that set, move and remove fields.
 extension Processor {
   static let fieldMakers: [String: Maker] = [
     "set": set, "append": append, "remove": remove, "rename": rename, "convert": convert,
@@ -33,7 +33,7 @@ extension Processor {
     }
   }
 
-  /// Whether `media_type` asks templates to escape values.
+  /// Whether `media_type` requires templates to escape values.
   private static func escapesValues(_ options: Options) throws(SearchFault) -> Bool {
     let type = try options.text("media_type")
     if type != "text/plain", type != "application/json" { try options.unsupported("media_type") }
@@ -221,7 +221,7 @@ extension Processor {
       options.json(name).map { JSON.Member(name, $0) }
     }
     let json = JSON.object(parts)
-    // What stands in it is read now, what is stored under a name when it runs.
+    // An inline script is compiled now; a stored script is looked up at run time.
     let known = json["id"] == nil ? try Script(json, budget) : nil
     return { (document, pipelines) throws(SearchFault) in
       let context = document.context

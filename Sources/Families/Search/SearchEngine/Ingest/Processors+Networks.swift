@@ -1,14 +1,15 @@
 import Digests
 import EngineAPI
 
-/// Processors for addresses, sums and secrets.
+/// Processors for network addresses, fingerprints, redaction and rerouting.
 extension Processor {
   static let networkMakers: [String: Maker] = [
     "network_direction": direction, "community_id": community, "uri_parts": addressParts,
     "fingerprint": fingerprint, "redact": redact, "reroute": reroute,
   ]
 
-  /// Networks by their names, or as ranges: `private`, `10.0.0.0/8`.
+  /// Whether an address is in any of the networks, given by name (`private`) or CIDR
+  /// (`10.0.0.0/8`).
   private static func isIn(_ networks: [String], _ address: [UInt8]) -> Bool {
     let named = [
       "loopback": ["127.0.0.0/8", "::1/128"],
@@ -62,9 +63,9 @@ extension Processor {
     }
   }
 
-  /// One name for both directions of a connection.
+  /// The `community_id` processor: a flow hash that is equal for both directions of a connection.
   ///
-  /// **Source:** the specification of Community ID, version 1.
+  /// **Source:** the Community ID specification, version 1.
   private static func community(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
     -> Action
   {
@@ -139,7 +140,7 @@ extension Processor {
     }
   }
 
-  /// The same for documents that have the same in some fields.
+  /// The `fingerprint` processor: a hash of the values of selected fields.
   private static func fingerprint(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
     -> Action
   {
@@ -171,7 +172,7 @@ extension Processor {
     }
   }
 
-  /// Puts names in the place of what patterns find: `from <IP>`.
+  /// The `redact` processor: replaces grok matches with their names, as in `from <IP>`.
   private static func redact(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
     -> Action
   {
@@ -194,7 +195,7 @@ extension Processor {
     }
   }
 
-  /// Sends a document to another index; what follows in the pipeline is not for it.
+  /// The `reroute` processor: sends a document to another index and skips the rest of the pipeline.
   private static func reroute(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
     -> Action
   {
@@ -231,7 +232,7 @@ extension Processor {
 }
 
 extension JSON {
-  /// With members in the order of their names.
+  /// The value with all object members sorted by name, recursively.
   fileprivate var sorted: JSON {
     switch self {
     case .object(let members):

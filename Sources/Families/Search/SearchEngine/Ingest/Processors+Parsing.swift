@@ -2,7 +2,7 @@ import DataFormats
 import DateTime
 import EngineAPI
 
-/// Processors that take texts apart.
+/// Processors that parse strings.
 extension Processor {
   static let parsingMakers: [String: Maker] = [
     "date": date, "date_index_name": dateIndexName, "grok": grok, "dissect": dissect,
@@ -11,7 +11,7 @@ extension Processor {
 
   // Dates.
 
-  /// Reads a date by the first of some formats that fits.
+  /// Parses a date with the first format that matches.
   private static func moment(_ text: String, _ formats: [String], _ zone: TimeZone)
     throws(SearchFault)
     -> Instant
@@ -29,7 +29,7 @@ extension Processor {
     throw .illegalArgument("unable to parse date [\(text)]")
   }
 
-  /// Names of months and weekdays are English.
+  /// Checks the `locale` option. Only English month and weekday names are supported.
   private static func checkLocale(_ options: Options) throws(SearchFault) {
     guard let name = try options.text("locale"), !DateFormat.isEnglish(locale: name) else { return }
     try options.unsupported("locale")
@@ -140,7 +140,7 @@ extension Processor {
     }
   }
 
-  // Other notations.
+  // Structured formats: JSON, key-value pairs and CSV.
 
   private static func json(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
     -> Action
@@ -210,11 +210,11 @@ extension Processor {
     }
   }
 
-  /// The cells of a line, some of them in quotes.
+  /// Splits a CSV line into fields, which may be quoted.
   static func cells(of line: String, separator: Character, quote: Character, trims: Bool)
     -> [String]
   {
-    // Either mark may take several bytes, so bytes that UTF-8 never uses stand in for them.
+    // The quote and the separator may be multibyte, so substitute bytes that UTF-8 never uses.
     let marks: [UInt8: [UInt8]] = [0xFE: Array(quote.utf8), 0xFF: Array(separator.utf8)]
     let bytes = line.flatMap { $0 == quote ? [0xFE] : $0 == separator ? [0xFF] : Array($0.utf8) }
     let csv = CSVDialect(delimiter: 0xFF, quote: 0xFE, opensQuotesAnywhere: true, lineEnds: .none)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Processors that change texts.
+/// Processors that transform strings.
 extension Processor {
   static let textMakers: [String: Maker] = [
     "lowercase": { (options, budget) throws(SearchFault) in
@@ -26,7 +26,7 @@ extension Processor {
     "gsub": replace, "split": split,
   ]
 
-  /// One that looks at a text alone, or at each of a list.
+  /// Builds a processor that transforms a string field, or each string in a list.
   private static func text(
     _ options: Options, _ change: @escaping (String) throws(SearchFault) -> JSON
   ) throws(SearchFault) -> Action {
@@ -40,8 +40,8 @@ extension Processor {
     }
   }
 
-  /// The text of a field, or a list of them.
-  /// - Returns: nil if there is none, and that is no fault.
+  /// The string or list of strings in a field.
+  /// - Returns: nil if the field is missing or null, and `ignoresMissing` is set.
   static func texts(_ field: String, _ document: IngestDocument, _ ignoresMissing: Bool)
     throws(SearchFault) -> (values: [String], isList: Bool)?
   {
@@ -57,7 +57,7 @@ extension Processor {
       "field [\(field)] of type [\(value.javaType)] cannot be cast to [java.lang.String]")
   }
 
-  /// One text.
+  /// The string in a field. A list is an error.
   static func text(_ field: String, _ document: IngestDocument, _ ignoresMissing: Bool)
     throws(SearchFault) -> String?
   {
@@ -69,7 +69,7 @@ extension Processor {
     return texts.values[0]
   }
 
-  /// `1kb` → 1024
+  /// Converts a size such as `1kb` to a number of bytes.
   private static func size(_ text: String) throws(SearchFault) -> JSON {
     let units = ["b": 0, "kb": 10, "mb": 20, "gb": 30, "tb": 40, "pb": 50]
     let digits = text.prefix { $0.isNumber || $0 == "." || $0 == "-" }

@@ -6,10 +6,10 @@ struct DictionarySnapshot: Snapshot {
   static let childCountMax = 8
 
   struct Node: Equatable {
-    /// Behind those of the nodes above.
+    /// The characters that this node appends to its parent's prefix.
     var letters: String
     var termCount: Int
-    /// Of the term that ends here; nil if none does.
+    /// The document count of the term that ends at this node; nil if no term does.
     var documentCount: Int?
     var children: [Node] = []
     var omittedCount = 0
@@ -21,11 +21,11 @@ struct DictionarySnapshot: Snapshot {
   var field: String
   var root: Node
 
-  /// - Parameter beginning: of the terms that are shown.
+  /// - Parameter prefix: only terms with this prefix are shown.
   init(_ index: SearchIndex, _ field: Field, beginning: String) {
     self.index = index.name
     self.field = field.name
-    // Some terms are bytes that are shown in another way: addresses.
+    // Some terms, such as IP addresses, are stored in binary and must be formatted first.
     let isText = field.type.isText || field.type.isKeyword
     var counts: [[Unicode.Scalar]: Int] = [:]
     for reader in index.readers {
@@ -44,8 +44,8 @@ struct DictionarySnapshot: Snapshot {
     root = Self.node(terms[...], from: 0, depth: 0)
   }
 
-  /// - Parameter terms: in order and each once, so that what the first and the last one share, all
-  ///   share.
+  /// - Parameter terms: sorted and distinct, so that all share the common prefix of the first and
+  ///   the last.
   private static func node(_ terms: ArraySlice<Term>, from start: Int, depth: Int) -> Node {
     guard let first = terms.first, let last = terms.last else {
       return Node(letters: "", termCount: 0)

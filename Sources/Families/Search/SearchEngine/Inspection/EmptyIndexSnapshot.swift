@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Stands in for a view while there is no index, or no field with terms.
+/// A placeholder view for when there is no index, or no field with terms.
 struct EmptyIndexSnapshot: Snapshot {
   var view: String
-  /// Nil if there is none.
+  /// The index name; nil if there is no index.
   var index: String?
 
   func figure() -> Figure {

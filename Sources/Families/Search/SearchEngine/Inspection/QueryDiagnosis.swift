@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Finds out why a search of one index had no hits, from its mapping and its term dictionary.
+/// Diagnoses why a search of one index had no hits, using its mapping and its term dictionary.
 ///
 /// It runs only for a view, changes nothing, and reads a bounded number of terms.
 struct QueryDiagnosis {

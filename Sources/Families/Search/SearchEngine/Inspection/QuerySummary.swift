@@ -17,9 +17,9 @@ struct QuerySummary: Equatable {
   struct ScoredDocument: Equatable {
     var id: String
     var score: Double
-    /// Largest first. Empty unless the score is a sum of term scores.
+    /// Each term's contribution, largest first. Empty unless the score is a sum of term scores.
     var shares: [Share] = []
-    /// Of the field, in terms; nil if it does not affect the score.
+    /// The field length in terms; nil if it does not affect the score.
     var length: Int?
   }
 
@@ -94,7 +94,7 @@ struct QuerySummary: Equatable {
     return (found ?? []).sorted { $0.score > $1.score }
   }
 
-  /// Why the first hit is first; nil if there is nothing to conclude.
+  /// An explanation of why the top hit ranks first; nil if there is none.
   var conclusion: String? {
     guard matchCount > 0 else {
       let missing = terms.filter { $0.documentFrequency == 0 }.map { "'\($0.text)'" }
@@ -122,7 +122,7 @@ struct QuerySummary: Equatable {
       + "\(weak.documentFrequency)), and adds the most to the score of document \(first.id)"
   }
 
-  /// The query's line: `quick (df 1) fox (df 3) · 3 hits · BM25 …`.
+  /// The query's summary line: `quick (df 1) fox (df 3) · 3 hits · BM25 …`.
   var notes: [FigureNote] {
     let words = terms.map { term -> FigureText in
       let role: Figure.Role = term.documentFrequency == 0 ? .bad : .accent

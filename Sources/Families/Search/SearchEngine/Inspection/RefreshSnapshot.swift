@@ -4,11 +4,11 @@ import EngineAPI
 struct RefreshSnapshot: Snapshot {
   struct Row: Equatable {
     var index: String
-    /// New documents and new versions.
+    /// The number of new documents and new versions that are not yet searchable.
     var waitingCount: Int
     /// Deleted documents and old versions that searches still return.
     var deletionCount: Int
-    /// From then on, a search refreshes the index first; nil if none will.
+    /// The time from which a search refreshes the index first; nil if no refresh is scheduled.
     var dueMilliseconds: Int64?
   }
 
@@ -57,7 +57,7 @@ extension RefreshSnapshot.Row {
 
   var isPending: Bool { waitingCount > 0 || deletionCount > 0 }
 
-  /// When the next refresh happens.
+  /// A description of when the next refresh happens.
   var due: String {
     dueMilliseconds.map { $0 == 0 ? "before the next search" : "in \($0) ms" } ?? "on request only"
   }

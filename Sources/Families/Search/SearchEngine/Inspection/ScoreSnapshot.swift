@@ -9,7 +9,8 @@ struct ScoreSnapshot: Snapshot {
   var scoring: SearchRecord.Scoring
   var isSorted: Bool
 
-  /// - Parameter id: of a document; nil for the best one, or for the first hit of a sorted search.
+  /// - Parameter id: a document ID; nil for the best match, or for the first hit of a sorted
+  ///   search.
   init(_ last: SearchRecord, _ id: String?, _ engine: SearchEngine) throws(SearchFault) {
     (scoring, isSorted) = (last.scoring, last.isSorted)
     let call = Call(

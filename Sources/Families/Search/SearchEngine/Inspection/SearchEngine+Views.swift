@@ -21,7 +21,7 @@ extension SearchEngine {
     EngineError("usage", .usage, message, hint: hint)
   }
 
-  /// Remembers a search, and makes its index and field the default of views.
+  /// Records a search, and makes its index and field the defaults for views.
   func record(_ search: SearchRecord) {
     lastSearch = search
     requestSearch = search
@@ -55,8 +55,8 @@ extension SearchEngine {
     return index
   }
 
-  /// Without a name: the field that was searched last, or else the text field with the most
-  /// words, or else the first keyword field.
+  /// Looks up a field. The default is the last searched field, then the text field with the most
+  /// words, then the first keyword field.
   private func field(named name: String?, of index: SearchIndex) throws(EngineError) -> Field? {
     guard let name else {
       let last = lastFieldName.flatMap(index.mapping.field)

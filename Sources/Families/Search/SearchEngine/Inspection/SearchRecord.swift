@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What the views remember of a search. It is small, and keeps no segment alive.
+/// A summary of a search, for views. It is small and retains no segments.
 struct SearchRecord {
   static let hitCountMax = 3
   static let termCountMax = 16
@@ -10,14 +10,14 @@ struct SearchRecord {
     var field: String
     var bytes: [UInt8]
     var documentFrequency: Int
-    /// The documents that have the field.
+    /// The number of documents that have the field.
     var documentCount: Int
   }
 
   /// Where the scores of a query come from.
   enum Scoring: String {
     case constant, bm25
-    /// Functions, scripts, boosting, joins or vector similarity take part.
+    /// The score involves functions, scripts, boosting, joins or vector similarity.
     case custom
   }
 
@@ -31,7 +31,8 @@ struct SearchRecord {
   var isSorted: Bool
   var indexCount: Int
   var hasRuntimeFields: Bool
-  /// The remaining properties describe this index: that of the first hit, or else the first one.
+  /// The index that the remaining properties describe: that of the first hit, or else the first
+  /// searched index.
   var indexUUID = ""
   var hits: [(document: StoredDocument, score: Float)] = []
   var lookups: [Lookup] = []

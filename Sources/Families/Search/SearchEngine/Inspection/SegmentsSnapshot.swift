@@ -17,7 +17,7 @@ struct SegmentsSnapshot: Snapshot {
   var segmentCount: Int
   var mergeCount: Int
   var waitingCount: Int
-  /// In all segments.
+  /// The number of deleted documents in all segments.
   var deletedCount: Int
   var pending: RefreshSnapshot.Row
 
@@ -37,7 +37,7 @@ struct SegmentsSnapshot: Snapshot {
     }
   }
 
-  /// The keys that change the segments of an index.
+  /// The keyboard shortcuts that change the segments of an index.
   static func keys(for index: String) -> [Figure.Key] {
     [
       .init("r", "refresh", "POST /\(index)/_refresh"),

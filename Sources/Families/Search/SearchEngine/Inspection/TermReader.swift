@@ -84,7 +84,7 @@ struct TermReader {
 }
 
 extension Field {
-  /// A term as views show it.
+  /// Formats a term for display in views.
   func text(ofTerm bytes: [UInt8]) -> String {
     DocumentValues.json(ofTerm: Array(bytes.prefix(300)), self).text ?? ""
   }

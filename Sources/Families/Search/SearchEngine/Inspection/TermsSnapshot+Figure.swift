@@ -57,7 +57,7 @@ extension TermsSnapshot {
   }
 
   private static func row(_ term: Term) -> FigureTable.Row {
-    // Generated IDs have 20 characters: fewer of them keep each term on one line.
+    // Generated IDs have 20 characters, so show fewer postings to keep each term on one line.
     let countMax = term.postings.contains { $0.id.count > 10 } ? 2 : term.postings.count
     var postings = term.postings.prefix(countMax).map { posting -> FigureText in
       guard !posting.positions.isEmpty else { return FigureText(posting.id) }

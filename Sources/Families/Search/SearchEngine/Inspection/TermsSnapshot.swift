@@ -2,28 +2,29 @@ import EngineAPI
 
 /// The inverted index of a field: terms with their postings, and how the last search used them.
 ///
-/// The terms of the last search and of the last document come before others when not all fit. The
-/// work does not grow with the index (``TermReader``).
+/// If not all terms fit, those of the last search and the last document take priority. The cost
+/// does not grow with the index (``TermReader``).
 struct TermsSnapshot: Snapshot {
   static let termCountMax = 12
-  /// Leaves room for the hits of a search.
+  /// A lower term limit that leaves room for the hits of a search.
   private static let termCountMaxWithQuery = 8
   private static let segmentCountMax = 5
 
   struct Posting: Equatable {
     var id: String
     var frequency: Int
-    /// The first few, from 0.
+    /// The term's first few positions in the document, zero-based.
     var positions: [Int]
   }
 
   struct Term: Equatable {
     var text: String
     var documentCount = 0
-    /// `3: 0, 4` is document 3, where it is the first and the fifth word.
+    /// The formatted postings: `3: 0, 4` means the first and fifth words of document 3.
     var places = ""
     var postings: [Posting] = []
-    /// The list was too long to leave deleted documents out of `documentCount`.
+    /// Whether `documentCount` includes deleted documents, because the postings list was too long
+    /// to filter.
     var countsDeleted = false
     var isQueried = false
   }
@@ -36,7 +37,7 @@ struct TermsSnapshot: Snapshot {
 
   var index: String
   var field: String
-  /// A lower bound unless `isTermCountExact`.
+  /// The number of distinct terms; a lower bound unless `isTermCountExact`.
   var termCount: Int
   var isTermCountExact: Bool
   var segmentCount: Int
@@ -49,10 +50,10 @@ struct TermsSnapshot: Snapshot {
   var sample: Sample?
   var query: QuerySummary?
   var pending: RefreshSnapshot.Row
-  /// A term query on a reopened copy of the index finds exactly these postings.
+  /// Whether a term query on a reopened copy of the index finds exactly these postings.
   var isProvable: Bool
 
-  /// - Parameter search: the last one, if it ran on this index.
+  /// - Parameter search: the most recent search, if it ran on this index.
   init(_ index: SearchIndex, _ field: Field, prefix: String, search: SearchRecord?, now: Int64) {
     var reader = TermReader(index, field)
     (self.index, self.field, self.prefix) = (index.name, field.name, prefix)

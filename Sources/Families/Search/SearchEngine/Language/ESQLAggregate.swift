@@ -1,4 +1,4 @@
-/// A function over the values of many rows.
+/// An ES|QL aggregate function.
 struct ESQLAggregate {
   static let names: Set<String> = [
     "count", "count_distinct", "sum", "avg", "min", "max", "median", "percentile", "values",
@@ -6,7 +6,7 @@ struct ESQLAggregate {
   ]
 
   private let name: String
-  /// What stands behind the value: a share, a count.
+  /// The constant arguments after the first, such as a percentile or a count.
   private let options: [ESQLValue]
 
   init(_ name: String, _ options: [ESQLValue]) {
@@ -36,7 +36,7 @@ struct ESQLAggregate {
     return values.isEmpty ? .null : .int(total)
   }
 
-  /// - Parameter values: of all rows, without those that have none.
+  /// - Parameter values: the argument's non-null values from all rows.
   func result(_ values: [ESQLValue]) -> ESQLValue {
     switch name {
     case "count": return .int(Int64(values.count))
@@ -62,7 +62,7 @@ struct ESQLAggregate {
     }
   }
 
-  /// - Parameter numbers: in order.
+  /// - Parameter numbers: sorted in ascending order.
   private func statistic(_ numbers: [Double]) -> ESQLValue {
     guard !numbers.isEmpty else { return .null }
     let count = Double(numbers.count)

@@ -1,11 +1,11 @@
 import DateTime
 import EngineAPI
 
-/// The steps of `BUCKET` and `DATE_TRUNC`.
+/// The bucketing functions `BUCKET` and `DATE_TRUNC`.
 ///
-///     BUCKET(price, 10)                 steps of 10
-///     BUCKET(date, 1 month)             months
-///     BUCKET(date, 20, "2024", "2025")  20 steps at most, of a length that people count in
+///     BUCKET(price, 10)                 buckets of width 10
+///     BUCKET(date, 1 month)             one bucket per month
+///     BUCKET(date, 20, "2024", "2025")  at most 20 buckets of a human-friendly width
 enum ESQLBuckets {
   static func value(_ arguments: [ESQLValue]) throws(SearchFault) -> ESQLValue {
     if arguments.count == 4 { return try chosen(arguments) }
@@ -28,7 +28,7 @@ enum ESQLBuckets {
     return start.isFinite ? .double(start) : .null
   }
 
-  /// The beginning of the step that a time is in; steps are of so many units.
+  /// The start of the bucket that contains a time, for buckets that are `count` units wide.
   static func start(of milliseconds: Int64, _ count: Int, _ unit: CalendarUnit) throws(SearchFault)
     -> Int64
   {
@@ -50,9 +50,9 @@ enum ESQLBuckets {
     return time.localSeconds * 1000
   }
 
-  // Steps whose length is found out.
+  // Automatic bucket widths.
 
-  /// The longest first.
+  /// The candidate bucket widths, longest first.
   private static let spans: [(count: Int, unit: CalendarUnit)] = [
     (1, .month), (1, .week), (1, .day), (12, .hour), (3, .hour), (1, .hour), (30, .minute),
     (10, .minute), (5, .minute), (1, .minute), (30, .second), (10, .second), (5, .second),
@@ -81,7 +81,7 @@ enum ESQLBuckets {
     return step(value, exact < power / 2 ? power / 2 : power)
   }
 
-  /// How many steps a range touches.
+  /// The number of buckets that a time range overlaps.
   private static func stepCount(from: Instant, to: Instant, _ count: Int, _ unit: CalendarUnit)
     -> Double
   {

@@ -1,10 +1,10 @@
-/// A step of a query.
+/// One command in an ES|QL pipeline.
 enum ESQLCommand {
-  /// A column with a name, or with its own text for a name.
+  /// A column definition. Its name defaults to the text of its expression.
   struct Definition {
     var name: String
     var node: ESQLNode
-    /// Which rows an aggregate counts: `COUNT(*) WHERE status >= 500`.
+    /// The row filter of an aggregate, as in `COUNT(*) WHERE status >= 500`.
     var condition: ESQLNode?
   }
 
@@ -23,7 +23,7 @@ enum ESQLCommand {
   case sort([Order])
   case limit(Int)
   case keep([(pattern: String, offset: Int)])
-  /// Columns by their whole names.
+  /// Selects columns by exact name, without wildcards.
   case select([String])
   case drop([(pattern: String, offset: Int)])
   case rename([(old: String, new: String, offset: Int)])

@@ -1,19 +1,19 @@
 import EngineAPI
 import RegularExpressions
 
-/// An expression whose columns have been found.
+/// A compiled expression, with its column references resolved.
 struct ESQLExpression {
   let type: ESQLType
   let value: ([ESQLValue]) throws(SearchFault) -> ESQLValue
 }
 
-/// Finds the columns and functions of expressions.
+/// Compiles expressions by resolving their columns and functions.
 struct ESQLCompiler {
   let columns: [ESQLTable.Column]
   let context: ESQLContext
   let lexer: ESQLLexer
 
-  /// What is wrong with a query that can be read.
+  /// A verification error: the query parses but is not valid.
   static func fault(_ reason: String, at offset: Int, _ lexer: ESQLLexer) -> SearchFault {
     SearchFault(
       "verification_exception", "Found 1 problem\n\(lexer.position(of: offset)): \(reason)")
@@ -77,7 +77,7 @@ struct ESQLCompiler {
         values.append(value)
       }
       let result = try function.body(values, context)
-      // What no column of its type can hold is null, as it is for longs.
+      // An integer overflow yields null, as it does for longs.
       if type == .integer, case .int(let number) = result, Int32(exactly: number) == nil {
         return .null
       }
@@ -85,7 +85,7 @@ struct ESQLCompiler {
     }
   }
 
-  /// - Throws: for operands that no operator puts together.
+  /// - Throws: if the operator does not support the operand types.
   private func check(_ name: String, _ nodes: [ESQLNode], _ types: [ESQLType], _ offset: Int)
     throws(SearchFault)
   {
@@ -113,7 +113,7 @@ struct ESQLCompiler {
     }
   }
 
-  /// Columns that a pattern means, in their order.
+  /// The indexes of the columns that match a pattern, in column order.
   func indexes(matching pattern: String, at offset: Int) throws(SearchFault) -> [Int] {
     guard pattern.contains("*") else { return [try index(of: pattern, at: offset)] }
     let glob = Glob(pattern)

@@ -1,9 +1,9 @@
 import EngineAPI
 import Geo
 
-/// Functions that make one type of another. What can't be converted is null.
+/// Type conversion functions. A value that cannot be converted yields null.
 extension ESQLFunction {
-  /// Of each value of a list, too.
+  /// Builds a conversion function that also converts each element of a list.
   private static func conversion(
     _ type: ESQLType, _ convert: @escaping @Sendable (ESQLValue) -> ESQLValue?
   ) -> ESQLFunction {
@@ -40,7 +40,7 @@ extension ESQLFunction {
     },
   ]
 
-  /// A whole number is read as such: a double would lose its last digits.
+  /// Converts to an integer without going through a double where possible, to avoid losing digits.
   private static func integer(_ value: ESQLValue) -> Int64? {
     switch value {
     case .int(let number), .date(let number): return number

@@ -1,8 +1,8 @@
 import DateTime
 
-/// Functions over dates.
+/// Date functions.
 extension ESQLFunction {
-  /// A date, or a text that names one; never beyond all dates.
+  /// Converts a date or a date string to an instant, clamped to the supported range.
   static func moment(_ value: ESQLValue) -> Instant? {
     if case .date(let milliseconds) = value {
       return Instant(milliseconds: Instant.nearest(milliseconds))
@@ -75,7 +75,7 @@ extension ESQLFunction {
         throw .illegalArgument(
           "A value of [\(arguments[0].text)] is not a valid unit for [DATE_DIFF]")
       }
-      // Its type has 32 bits.
+      // The result type is a 32-bit integer.
       return unit.count(from: from, to: to).flatMap { Int32(exactly: $0) }.map { .int(Int64($0)) }
         ?? .null
     },
@@ -84,7 +84,7 @@ extension ESQLFunction {
   ]
 }
 
-/// What `DATE_DIFF` counts in. Units that are not over yet don't count.
+/// A unit of `DATE_DIFF`. Only complete units are counted.
 enum DateDifference {
   case fixed(nanoseconds: Int64)
   case months(Int)
@@ -112,7 +112,7 @@ enum DateDifference {
     self = found.unit
   }
 
-  /// - Returns: nil where 64 bits can't hold it.
+  /// - Returns: nil if the result overflows 64 bits.
   func count(from start: Instant, to end: Instant) -> Int64? {
     switch self {
     case .fixed(let length):

@@ -1,4 +1,4 @@
-/// Functions that choose among values, or look into a list of them.
+/// Conditional functions and multivalue functions.
 extension ESQLFunction {
   private static func extreme(_ isGreater: Bool) -> ESQLFunction {
     ESQLFunction(1, 1000, of: common) { arguments, _ in
@@ -17,13 +17,13 @@ extension ESQLFunction {
     }
   }
 
-  /// A place in a list, from 0, or from its end if it is negative.
+  /// Resolves a zero-based list index. A negative index counts from the end.
   private static func place(_ value: ESQLValue, in values: [ESQLValue]) -> Int {
     let place = whole(value)
     return place < 0 ? place + values.count : place
   }
 
-  /// - Parameter share: from 0 to 1.
+  /// - Parameter share: the quantile, from 0 to 1.
   private static func quantile(_ share: Double, of value: ESQLValue) -> ESQLValue {
     let numbers = value.values.compactMap(\.number).sorted()
     guard !numbers.isEmpty else { return .null }

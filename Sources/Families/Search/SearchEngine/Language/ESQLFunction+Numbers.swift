@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Functions over numbers.
+/// Math functions.
 extension ESQLFunction {
-  /// A count or a place; nobody has more than a billion.
+  /// Converts a count or an index to `Int`, clamped to plus or minus one billion.
   static func whole(_ value: ESQLValue) -> Int {
     Int(Int64(clampedTo: min(max(value.number ?? 0, -1e9), 1e9)))
   }
@@ -14,7 +14,8 @@ extension ESQLFunction {
     }
   }
 
-  /// - Parameter digits: behind the point; before it if they are negative.
+  /// - Parameter digits: the number of decimal digits to keep. A negative value rounds to the left
+  ///   of the decimal point.
   private static func rounded(_ value: ESQLValue, digits: Int) -> ESQLValue {
     if case .int(let number) = value { return rounded(number, digits: -digits) }
     guard let number = value.number else { return .null }
@@ -41,7 +42,7 @@ extension ESQLFunction {
     }
   }
 
-  /// The angle of a point, as the C library has it.
+  /// The angle of a point, like C's `atan2`.
   private static func angle(_ y: Double, _ x: Double) -> Double {
     if x > 0 { return Math.atan(y / x) }
     if x < 0 { return Math.atan(y / x) + (y < 0 ? -.pi : .pi) }
@@ -82,7 +83,7 @@ extension ESQLFunction {
 }
 
 extension Math {
-  /// Exact for powers of ten.
+  /// The base-10 logarithm, exact for powers of ten.
   static func log10(_ x: Double) -> Double {
     let result = log(x) / log(10)
     let nearest = result.rounded()

@@ -1,7 +1,6 @@
 import EngineAPI
 
-/// Functions over texts. No text that they make is longer than ``sizeBytesMax``: what would be is
-/// null, as in Elasticsearch.
+/// String functions. As in Elasticsearch, a result longer than ``sizeBytesMax`` is null.
 extension ESQLFunction {
   static let sizeBytesMax = 1 << 20
 
@@ -15,14 +14,14 @@ extension ESQLFunction {
     return .text(String(repeating: text, count: count))
   }
 
-  /// Characters are counted as Unicode numbers them.
+  /// Takes a substring, counting characters as Unicode code points.
   private static func part(
     _ text: String, _ choose: (Substring.UnicodeScalarView) -> Substring.UnicodeScalarView
   ) -> ESQLValue {
     .text(String(choose(text[...].unicodeScalars)))
   }
 
-  /// - Parameter start: from 1, or from the end if it is negative.
+  /// - Parameter start: the one-based start position. A negative value counts from the end.
   private static func substring(_ text: String, from start: Int, length: Int?) -> ESQLValue {
     part(text) { scalars in
       let rest = start < 0 ? scalars.suffix(-start) : scalars.dropFirst(max(0, start - 1))

@@ -2,15 +2,15 @@ import DateTime
 import EngineAPI
 import RegularExpressions
 
-/// A function over the values of one row.
+/// An ES|QL scalar function.
 struct ESQLFunction: Sendable {
   typealias Body = @Sendable ([ESQLValue], ESQLContext) throws(SearchFault) -> ESQLValue
 
-  /// How many arguments it takes at least and at most.
+  /// The minimum and maximum number of arguments.
   let counts: (least: Int, most: Int)
-  /// What it gives for arguments of some types.
+  /// Computes the result type from the argument types.
   let type: @Sendable ([ESQLType]) -> ESQLType
-  /// Gives null where an argument is null, and is not asked then.
+  /// Whether a null argument yields null without calling `body`.
   let isStrict: Bool
   let body: Body
 
@@ -27,7 +27,7 @@ struct ESQLFunction: Sendable {
     self.init(least, most, of: { _ in type }, isStrict: isStrict, body)
   }
 
-  /// A number of one.
+  /// A function from one number to a double.
   static func number(_ body: @escaping @Sendable (Double) -> Double) -> ESQLFunction {
     ESQLFunction(1, 1, .double) { arguments, _ in
       let result = body(arguments[0].number ?? .nan)
@@ -35,17 +35,17 @@ struct ESQLFunction: Sendable {
     }
   }
 
-  /// A text of one.
+  /// A function from one string to a string.
   static func text(_ body: @escaping @Sendable (String) -> String) -> ESQLFunction {
     ESQLFunction(1, 1, .keyword) { arguments, _ in .text(body(arguments[0].text)) }
   }
 
-  /// Whichever of two numeric types holds both.
+  /// The widest of the given numeric types.
   static func widest(_ types: [ESQLType]) -> ESQLType {
     types.contains(.double) ? .double : types.contains(.long) ? .long : types.first ?? .null
   }
 
-  /// The first type that says something.
+  /// The first type that is not null.
   static func common(_ types: [ESQLType]) -> ESQLType { types.first { $0 != .null } ?? .null }
 
   static let all: [String: ESQLFunction] = operators.merging(numbers) { first, _ in first }
@@ -53,7 +53,7 @@ struct ESQLFunction: Sendable {
     .merging(lists) { first, _ in first }.merging(conversions) { first, _ in first }
 }
 
-/// What functions know besides their arguments.
+/// The evaluation context that functions receive besides their arguments.
 struct ESQLContext {
   let now: Int64
   let budget: StatementBudget
@@ -64,18 +64,18 @@ struct ESQLContext {
 extension ESQLFunction {
   private static func comparison(_ isTrue: @escaping @Sendable (Bool?) -> Bool) -> ESQLFunction {
     ESQLFunction(2, 2, .boolean) { arguments, _ in
-      // Dates may be compared with texts that name one.
+      // A date can be compared with a string that parses as a date.
       let (a, b) = matched(arguments[0], arguments[1])
       if case .list = a { return .null }
       if case .list = b { return .null }
       let order = a.precedes(b)
-      // What can't be compared is neither equal nor different.
+      // Comparing incomparable values yields null.
       guard order != nil || a == b || a.number != nil && b.number != nil else { return .null }
       return .bool(isTrue(order))
     }
   }
 
-  /// Two values as the same type, where a text stands for a date or a truth value.
+  /// Coerces a string to a date or a Boolean to match the type of the other operand.
   static func matched(_ a: ESQLValue, _ b: ESQLValue) -> (ESQLValue, ESQLValue) {
     func date(_ value: ESQLValue) -> ESQLValue {
       guard case .text(let text) = value, let moment = DateFormat.standard.moment(text) else {
@@ -106,7 +106,7 @@ extension ESQLFunction {
     }
   }
 
-  /// A moment and a span of time.
+  /// Adds a time span to a date, or subtracts it.
   private static func moved(_ arguments: [ESQLValue], by sign: Int) -> ESQLValue? {
     let (date, span) = sign > 0 && arguments[0].number == nil ? (1, 0) : (0, 1)
     guard case .date(let moment) = arguments[date],

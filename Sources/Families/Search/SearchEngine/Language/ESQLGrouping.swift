@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Groups rows by some values, and computes aggregates over each group: `STATS … BY …`.
+/// Groups rows by key and computes aggregates over each group: `STATS … BY …`.
 struct ESQLGrouping {
-  /// An aggregate with what it is computed of.
+  /// An aggregate function with its argument and row filter.
   private struct Part {
     var aggregate: ESQLAggregate
-    /// Nil counts rows.
+    /// The aggregated expression; nil to count rows.
     var argument: ESQLExpression?
     var condition: ESQLExpression?
     var type: ESQLType
@@ -14,7 +14,7 @@ struct ESQLGrouping {
   private let compiler: ESQLCompiler
   private var parts: [Part] = []
   private let keys: [(name: String, expression: ESQLExpression)]
-  /// What is made of the aggregates: `SUM(a) / COUNT(*)`.
+  /// The output expressions over the aggregates, such as `SUM(a) / COUNT(*)`.
   private var results: [(name: String, expression: ESQLExpression)] = []
 
   init(
@@ -41,7 +41,7 @@ struct ESQLGrouping {
     }
   }
 
-  /// The expression with a column in the place of each aggregate.
+  /// Registers each aggregate in an expression and replaces it with a column reference.
   private mutating func taken(_ node: ESQLNode, _ condition: ESQLExpression?) throws(SearchFault)
     -> ESQLNode
   {
@@ -83,7 +83,7 @@ struct ESQLGrouping {
     return ESQLNode(kind: .column("\u{0}\(parts.count - 1)"), range: node.range)
   }
 
-  /// An option, which is the same for all rows.
+  /// Evaluates an aggregate's option, which must be a constant.
   private func constant(_ option: ESQLNode, of node: ESQLNode) throws(SearchFault) -> ESQLValue {
     let alone = ESQLCompiler(columns: [], context: compiler.context, lexer: compiler.lexer)
     do throws(SearchFault) { return try alone.compile(option).value([]) } catch {
@@ -95,7 +95,7 @@ struct ESQLGrouping {
   }
 
   func table(of rows: [[ESQLValue]]) throws(SearchFault) -> ESQLTable {
-    // Groups stand in the order in which they were met.
+    // Groups are kept in order of first occurrence.
     var numbers: [[ESQLValue]: Int] = [:]
     var groups: [(key: [ESQLValue], values: [[ESQLValue]])] = []
     let empty = [[ESQLValue]](repeating: [], count: parts.count)
@@ -129,7 +129,7 @@ struct ESQLGrouping {
       })
   }
 
-  /// A row with several values is in a group for each of them.
+  /// The group keys of a row. A multivalued key puts the row in one group per value.
   private func combinations(_ row: [ESQLValue]) throws(SearchFault) -> [[ESQLValue]] {
     var found: [[ESQLValue]] = [[]]
     for key in keys {

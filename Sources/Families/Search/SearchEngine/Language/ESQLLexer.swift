@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// An expression, with the place where it begins, for errors.
+/// A parsed expression, with its source range for error messages.
 struct ESQLNode {
   enum Kind {
     case literal(ESQLValue, ESQLType)
     case column(String)
-    /// Operators are functions by their signs.
+    /// A function call. An operator is a function named by its symbol.
     case call(String, [ESQLNode])
-    /// Of `COUNT(*)`.
+    /// The `*` in `COUNT(*)`.
     case all
   }
 
   let kind: Kind
   let range: Range<Int>
-  /// How many calls stand in each other.
+  /// The nesting depth of calls.
   let depth: Int
 
   init(kind: Kind, range: Range<Int>) {
@@ -26,11 +26,11 @@ struct ESQLNode {
   }
 }
 
-/// Cuts a query into names, values and signs.
+/// Splits a query into identifiers, literals and symbols.
 struct ESQLLexer {
   enum Kind: Equatable {
     case name(String), text(String), integer(String), decimal(String), sign(String)
-    /// `?`, `?1`, `?name`
+    /// A query parameter: `?`, `?1` or `?name`.
     case parameter(String)
     case end
   }
@@ -38,12 +38,12 @@ struct ESQLLexer {
   struct Token {
     var kind: Kind
     var range: Range<Int>
-    /// Written in backquotes, so no word of the language.
+    /// Whether the token is a quoted identifier, and therefore not a keyword.
     var isQuoted = false
   }
 
   let text: [Unicode.Scalar]
-  /// Whether texts stand in `'…'` and names in `"…"`, and `=` compares.
+  /// Whether to use SQL syntax: `'…'` strings, `"…"` identifiers, and `=` for comparison.
   let isSQL: Bool
   var place = 0
 
@@ -54,7 +54,7 @@ struct ESQLLexer {
 
   private static let signs = ["==", "!=", "<=", ">=", "::", "=~"]
 
-  /// `line 1:8`, as errors begin.
+  /// Formats an offset as `line 1:8`, the prefix of error messages.
   func position(of offset: Int) -> String {
     let before = text[..<min(offset, text.count)]
     let line = before.count { $0 == "\n" } + 1
@@ -108,7 +108,7 @@ struct ESQLLexer {
     return Token(kind: .sign(sign), range: start..<place)
   }
 
-  /// A mark in the text stands there twice.
+  /// Reads a SQL quoted string or identifier, in which a doubled quote escapes itself.
   private mutating func quotedSQL(_ mark: Unicode.Scalar) throws(SearchFault) -> String {
     let start = place
     var result = ""
@@ -124,7 +124,7 @@ struct ESQLLexer {
     throw fault("token recognition error at: '\(mark)'", at: start)
   }
 
-  /// A name with dots in it; parts may stand in backquotes.
+  /// Reads a dotted name, whose parts may be enclosed in backticks.
   private mutating func name() throws(SearchFault) -> (String, isQuoted: Bool) {
     var (name, isQuoted) = ("", false)
     while place < text.count {
@@ -172,7 +172,7 @@ struct ESQLLexer {
     return isDecimal ? .decimal(string(start..<place)) : .integer(string(start..<place))
   }
 
-  /// `"…"` with escapes, or `"""…"""` without.
+  /// Reads a string: `"…"` with escapes, or `"""…"""` without.
   private mutating func quoted() throws(SearchFault) -> String {
     let start = place
     let isLong = text[place...].starts(with: "\"\"\"".unicodeScalars)

@@ -1,6 +1,6 @@
-/// Finds out which columns of a source a query looks at.
+/// Determines which source columns a query uses, so that the others need not be read.
 enum ESQLNeeds {
-  /// - Returns: nil if it shows all.
+  /// - Returns: nil if the query needs all columns.
   static func columns(of commands: ArraySlice<ESQLCommand>) -> Set<String>? {
     var names: Set<String> = []
     for command in commands {
@@ -11,7 +11,7 @@ enum ESQLNeeds {
       case .rename(let renames): names.formUnion(renames.map(\.old))
       case .expand(let name, _): names.insert(name)
       case .drop(let patterns):
-        // A pattern must find what it takes away.
+        // A wildcard pattern needs all columns, because it must match the ones that it drops.
         if patterns.contains(where: { $0.pattern.contains("*") }) { return nil }
         names.formUnion(patterns.map(\.pattern))
       case .select(let shown): return names.union(shown)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Expressions, from those that bind least to those that bind most.
+/// Expression parsing, from lowest to highest precedence.
 extension ESQLParser {
   mutating func expression() throws(SearchFault) -> ESQLNode {
     try enter()
@@ -10,7 +10,8 @@ extension ESQLParser {
     return parts.count == 1 ? parts[0] : try call("or", parts)
   }
 
-  /// - Throws: if it would go too deep: compiling and running an expression go as deep as it does.
+  /// - Throws: if the expression nests too deeply, because compiling and evaluating it are
+  ///   recursive.
   private func call(_ name: String, _ arguments: [ESQLNode], _ range: Range<Int>? = nil)
     throws(SearchFault) -> ESQLNode
   {
@@ -112,7 +113,7 @@ extension ESQLParser {
     return node
   }
 
-  /// What stands behind an opened bracket, up to its end.
+  /// Parses an argument list after its opening parenthesis, through the closing one.
   private mutating func arguments() throws(SearchFault) -> [ESQLNode] {
     var nodes: [ESQLNode] = []
     if try skip(")") { return nodes }
@@ -168,7 +169,7 @@ extension ESQLParser {
     "y": .year,
   ]
 
-  /// A number, or a span of time: `7 days`.
+  /// Parses an integer, or a time span such as `7 days`.
   private mutating func integer(_ digits: String) throws(SearchFault) -> ESQLNode {
     let range = token.range
     try advance()
@@ -209,7 +210,7 @@ extension ESQLParser {
     return ESQLNode(kind: .literal(.several(values), type), range: start..<end)
   }
 
-  /// A column, a function, or one of the words that are values.
+  /// Parses a column name, a function call, or `true`, `false` or `null`.
   private mutating func named(_ name: String) throws(SearchFault) -> ESQLNode {
     let start = token
     try advance()

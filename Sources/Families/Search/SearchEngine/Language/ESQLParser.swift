@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Reads a query: a source, and commands behind bars.
+/// Parses an ES|QL query: a source command, then commands separated by pipes.
 ///
 ///     FROM logs | WHERE status >= 500 | STATS n = COUNT(*) BY host | SORT n DESC
 struct ESQLParser {
@@ -112,7 +112,7 @@ struct ESQLParser {
     }
   }
 
-  /// Names of indices have signs in them, so they are read as they stand.
+  /// Parses `FROM`. Index names can contain symbols, so they are read as raw text.
   mutating func from() throws(SearchFault) -> ESQLCommand {
     func isEnd(_ scalar: Unicode.Scalar) -> Bool {
       scalar.properties.isWhitespace || scalar == "," || scalar == "|"
@@ -138,7 +138,7 @@ struct ESQLParser {
       try advance()
     } while token.kind == .sign(",")
     var metadata: [String] = []
-    // Its first releases had it in brackets.
+    // Early ES|QL releases put `METADATA` in square brackets.
     let isBracketed = try skip("[")
     if try skip(word: "METADATA") {
       repeat {
@@ -154,7 +154,7 @@ struct ESQLParser {
     return .from(names, metadata: metadata)
   }
 
-  /// `name = expression, expression`
+  /// Parses a list such as `name = expression, expression`.
   private mutating func definitions(areAggregates: Bool = false) throws(SearchFault)
     -> [ESQLCommand.Definition]
   {
@@ -207,7 +207,7 @@ struct ESQLParser {
     return .sort(orders)
   }
 
-  /// Names of columns, in which `*` stands for any letters.
+  /// Parses column name patterns, in which `*` matches any characters.
   private mutating func patterns() throws(SearchFault) -> [(pattern: String, offset: Int)] {
     var patterns: [(String, Int)] = []
     repeat {
@@ -259,9 +259,9 @@ struct ESQLParser {
     return .dissect(node, try DissectPattern(pattern, separator: separator))
   }
 
-  // What expressions need.
+  // Support for expression parsing.
 
-  /// Of calls in each other.
+  /// The maximum nesting depth of calls.
   static let depthMax = 400
 
   func tooDeep() -> SearchFault {
@@ -270,7 +270,7 @@ struct ESQLParser {
       at: token.range.lowerBound)
   }
 
-  /// Reading a bracket takes four times the stack of running it.
+  /// Enters a nesting level. Parsing one uses four times as much stack as evaluating it.
   mutating func enter() throws(SearchFault) {
     depth += 1
     guard depth <= Self.depthMax / 4 else { throw tooDeep() }
@@ -278,7 +278,7 @@ struct ESQLParser {
 
   mutating func leave() { depth -= 1 }
 
-  /// The value that a request gives beside its query.
+  /// Resolves a query parameter to the value that the request supplies.
   mutating func parameter(_ name: String) throws(SearchFault) -> JSON {
     defer { parameterCount += 1 }
     if let number = Int(name), parameters.indices.contains(number - 1) {

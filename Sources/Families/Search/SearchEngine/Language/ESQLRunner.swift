@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Runs a query, command by command.
+/// Runs a query one command at a time.
 ///
-///     FROM ─► rows ─► WHERE ─► fewer rows ─► STATS ─► a row a group ─► …
+///     FROM ─► rows ─► WHERE ─► fewer rows ─► STATS ─► one row per group ─► …
 struct ESQLRunner {
   static let standardCountMax = 1000
   static let countMax = 10_000
@@ -49,7 +49,7 @@ struct ESQLRunner {
     ESQLCompiler(columns: table.columns, context: context, lexer: lexer)
   }
 
-  // The source.
+  // The source command.
 
   private mutating func read(
     _ names: [String], _ metadata: [String], _ rest: inout ArraySlice<ESQLCommand>, _ filter: JSON?
@@ -57,7 +57,7 @@ struct ESQLRunner {
     let source = try ESQLSource(
       names, metadata: metadata, needed: ESQLNeeds.columns(of: rest), call)
     var queries = filter.map { [$0] } ?? []
-    // Searches by words are for the index: those of the first conditions are taken out of them.
+    // Push the full-text predicates of the leading `WHERE` commands down to the index.
     while case .filter(let node)? = rest.first {
       rest = rest.dropFirst()
       guard let left = try taken(node, &queries) else { continue }
@@ -65,7 +65,7 @@ struct ESQLRunner {
       break
     }
     var countMax = Int.max
-    // Rows that a limit cuts off need not be read, unless what stands before it looks at all.
+    // Push a limit down to the source, unless a command before it needs all rows.
     search: for command in rest {
       switch command {
       case .limit(let count):
@@ -82,7 +82,7 @@ struct ESQLRunner {
         queries.isEmpty ? nil : ["bool": ["must": .array(queries)]], countMax: countMax))
   }
 
-  /// - Returns: what is left of a condition.
+  /// - Returns: the rest of the condition after its full-text predicates have moved to `queries`.
   private func taken(_ node: ESQLNode, _ queries: inout [JSON]) throws(SearchFault) -> ESQLNode? {
     guard case .call(let name, let arguments) = node.kind else { return node }
     func text(_ index: Int) throws(SearchFault) -> String {
@@ -140,7 +140,7 @@ struct ESQLRunner {
     }
   }
 
-  /// What something gives for all rows; it may be stopped on the way.
+  /// Maps each row to a value, checking periodically for an interrupt.
   private func eachRow<Value>(_ body: ([ESQLValue]) throws(SearchFault) -> Value)
     throws(SearchFault) -> [Value]
   {
@@ -180,7 +180,7 @@ struct ESQLRunner {
     table.rows = places.map { rows[$0] }
   }
 
-  /// Commands that change which columns there are.
+  /// Runs a command that selects, drops or renames columns.
   private mutating func arrange(_ command: ESQLCommand) throws(SearchFault) {
     let compiler = compiler()
     switch command {
@@ -241,7 +241,7 @@ struct ESQLRunner {
     }
   }
 
-  /// Adds the parts of a text as columns; they are null where it does not fit.
+  /// Adds the fields extracted from a string as columns, which are null if it does not match.
   private mutating func takeApart(
     _ node: ESQLNode, _ columns: [(name: String, type: ESQLType)],
     _ parts: (String) throws(SearchFault) -> [(String, ESQLValue)]?

@@ -1,7 +1,7 @@
 import EngineAPI
 import Geo
 
-/// Reads documents as rows, with the columns that a query needs and no others.
+/// Reads documents as rows, with only the columns that a query needs.
 struct ESQLSource {
   private struct Reader {
     var name: String
@@ -13,7 +13,7 @@ struct ESQLSource {
   private let indices: [ResolvedIndex]
   private let readers: [Reader]
 
-  /// - Parameter needed: names of columns; nil for all.
+  /// - Parameter needed: the names of the columns to read; nil for all.
   init(_ names: [String], metadata: [String], needed: Set<String>?, _ call: Call)
     throws(SearchFault)
   {
@@ -31,7 +31,7 @@ struct ESQLSource {
     }
     var fields: [String: Field] = [:]
     for resolved in indices {
-      // Fields that searches compute are columns like others.
+      // Runtime fields are ordinary columns.
       let computed = try RuntimeFields(resolved.index, nil, call.context)
       for (name, field) in (computed?.mapping ?? resolved.index.mapping).fields
       where field.nestedPath == nil && !field.isPrefixField && field.shingleSize == 1 {
@@ -47,7 +47,7 @@ struct ESQLSource {
     self.readers = readers
   }
 
-  /// What rows may have beside the fields of their documents.
+  /// The types of the metadata columns that a query can request.
   static let metadataTypes: [String: ESQLType] = [
     "_id": .keyword, "_index": .keyword, "_score": .double, "_version": .long,
     "_ignored": .keyword, "_source": .source, "_index_mode": .keyword,
@@ -69,8 +69,8 @@ struct ESQLSource {
   var columns: [ESQLTable.Column] { readers.map { .init(name: $0.name, type: $0.type) } }
 
   /// - Parameters:
-  ///   - query: what rows must match.
-  ///   - countMax: rows behind so many are not needed.
+  ///   - query: the query that documents must match.
+  ///   - countMax: the maximum number of rows to read.
   func rows(_ query: JSON?, countMax: Int) throws(SearchFault) -> [[ESQLValue]] {
     var rows: [[ESQLValue]] = []
     let body: JSON = ["query": query ?? ["match_all": .object([])]]
@@ -121,7 +121,7 @@ struct ESQLSource {
             .text(DocumentValues.json(ofTerm: Array(own.terms[Int($0)]), own.field).text ?? "")
           })
       }
-      // Texts have no values by document: they are read where they were given.
+      // Text fields have no doc values, so read them from `_source`.
       if source == nil { source = stored.flatMap { try? JSON(parsing: $0.source) } }
       let values = HitWriter.values(source ?? .null, index.mapping.sourcePath(of: field)[...])
       return .several(values.compactMap(\.text).map { .text($0) })

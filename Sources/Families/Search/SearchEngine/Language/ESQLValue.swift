@@ -1,22 +1,23 @@
 import DataFormats
 import EngineAPI
 
-/// What a column holds, by the names that answers give.
+/// A column type. The raw value is its name in responses.
 enum ESQLType: String {
   case null, boolean, integer, long, double, keyword, text, date, ip
   case geoPoint = "geo_point"
-  /// Whole documents, which are shown and not computed with. Their values are texts of JSON.
+  /// A whole document as JSON text, which can be displayed but not used in expressions.
   case source = "_source"
-  /// `1 day`; no column has it.
+  /// A time span such as `1 day`. No column has this type.
   case span = "date_period"
 
   var isNumeric: Bool { self == .integer || self == .long || self == .double }
   var isText: Bool { self == .keyword || self == .text }
 
-  /// As errors name types that can be compared with each other.
+  /// The name that error messages use for a group of mutually comparable types.
   var groupName: String { isNumeric ? "numeric" : isText ? "keyword" : rawValue }
 
-  /// Texts may name dates, addresses and truth values.
+  /// Whether two types can be compared. A string is comparable with a date, IP address, Boolean or
+  /// geo point.
   func isComparable(with other: ESQLType) -> Bool {
     if groupName == other.groupName || self == .null || other == .null { return true }
     let named: Set<ESQLType> = [.date, .ip, .boolean, .geoPoint]
@@ -24,14 +25,14 @@ enum ESQLType: String {
   }
 }
 
-/// A value of a row. Several values of a field are a list.
+/// A value in a row. A multivalued field is a list.
 enum ESQLValue: Hashable {
   case null
   case bool(Bool)
   case int(Int64)
   case double(Double)
   case text(String)
-  /// Milliseconds since 1970.
+  /// Milliseconds since the Unix epoch.
   case date(Int64)
   case span(Int, CalendarUnit)
   case list([ESQLValue])
@@ -50,7 +51,7 @@ enum ESQLValue: Hashable {
 
   var isNull: Bool { self == .null }
 
-  /// Each by itself.
+  /// The individual values: none for null, and all elements for a list.
   var values: [ESQLValue] {
     switch self {
     case .null: []
@@ -59,7 +60,7 @@ enum ESQLValue: Hashable {
     }
   }
 
-  /// One value stands for itself.
+  /// Wraps values as null if there are none, a single value if there is one, and a list otherwise.
   static func several(_ values: [ESQLValue]) -> ESQLValue {
     values.isEmpty ? .null : values.count == 1 ? values[0] : .list(values)
   }
@@ -98,7 +99,7 @@ enum ESQLValue: Hashable {
     }
   }
 
-  /// Whether it stands before another one; nil if both are equal, or can't be compared.
+  /// Whether this value sorts before another; nil if they are equal or incomparable.
   func precedes(_ other: ESQLValue) -> Bool? {
     switch (self, other) {
     case (.int(let a), .int(let b)), (.date(let a), .date(let b)): return a == b ? nil : a < b
@@ -112,7 +113,7 @@ enum ESQLValue: Hashable {
   }
 }
 
-/// Rows under names.
+/// A table of rows with named, typed columns.
 struct ESQLTable {
   struct Column {
     var name: String
@@ -124,7 +125,7 @@ struct ESQLTable {
 
   func index(of name: String) -> Int? { columns.firstIndex { $0.name == name } }
 
-  /// Puts a column at the end, in the place of one that has the same name.
+  /// Appends a column, and removes any existing column with the same name.
   mutating func set(_ name: String, _ type: ESQLType, _ values: [ESQLValue]) {
     if let old = index(of: name) { remove([old]) }
     columns.append(Column(name: name, type: type))
@@ -135,7 +136,7 @@ struct ESQLTable {
     keep(columns.indices.filter { !indexes.contains($0) })
   }
 
-  /// - Parameter indexes: of columns, in their new order.
+  /// - Parameter indexes: the indexes of the columns to keep, in their new order.
   mutating func keep(_ indexes: [Int]) {
     columns = indexes.map { columns[$0] }
     for row in rows.indices {

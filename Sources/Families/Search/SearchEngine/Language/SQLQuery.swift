@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// `SELECT` over one index, as the commands that the query language has for it.
+/// A SQL `SELECT` over one index, translated into ES|QL commands.
 ///
 ///     SELECT kind, COUNT(*) n FROM shop WHERE price > 5 GROUP BY kind ORDER BY n DESC
 ///     FROM shop | WHERE price > 5 | STATS n = COUNT(*) BY kind | SORT n DESC | columns kind, n
 ///
-/// **Source:** Elasticsearch, SQL Limitations: joins and subqueries are missing there, too.
+/// **Source:** Elasticsearch, SQL Limitations. Elasticsearch also lacks joins and subqueries.
 struct SQLQuery {
   private struct Item {
     var name: String
@@ -16,7 +16,7 @@ struct SQLQuery {
   let lexer: ESQLLexer
   private var items: [Item] = []
   private var keys: [Item] = []
-  /// What conditions and orders need besides the columns that are shown.
+  /// Extra columns that conditions and sort keys need but that are not returned.
   private var hidden: [ESQLCommand.Definition] = []
   private var isGrouped = false
 
@@ -77,7 +77,7 @@ struct SQLQuery {
     if !showsAll { commands.append(.select(items.map(\.name))) }
   }
 
-  /// `price * 2 AS twice`
+  /// Parses a select item, such as `price * 2 AS twice`.
   private static func item(_ parser: inout ESQLParser) throws(SearchFault) -> Item {
     let node = try parser.expression()
     let isNamed = try parser.skip(word: "AS")
@@ -88,7 +88,7 @@ struct SQLQuery {
     return Item(name: parser.lexer.string(node.range), node: node)
   }
 
-  /// A key may be the name of a column that is shown, or its number.
+  /// Parses a key, which may refer to a select item by name or by position.
   private func key(_ parser: inout ESQLParser) throws(SearchFault) -> Item {
     let node = try parser.expression()
     let text = parser.lexer.string(node.range)
@@ -97,7 +97,7 @@ struct SQLQuery {
       ?? Item(name: text, node: node)
   }
 
-  /// The column that an expression becomes, beside those that are shown.
+  /// Resolves an expression to a column, adding a hidden one if the query is grouped.
   private mutating func column(for node: ESQLNode) -> ESQLNode {
     if case .column(let name) = node.kind, isGrouped || items.contains(where: { $0.name == name }) {
       return node
@@ -155,7 +155,7 @@ extension ESQLNode {
 }
 
 extension ESQLParser {
-  /// Functions that have another name in SQL, and those of dates, which are parts of them.
+  /// The ES|QL names of SQL functions. Date part functions are in `parts`.
   private static let names = [
     "ucase": "to_upper", "lcase": "to_lower", "upper": "to_upper", "lower": "to_lower",
     "char_length": "length", "ceiling": "ceil", "power": "pow", "truncate": "floor",
@@ -170,7 +170,7 @@ extension ESQLParser {
     "hour_of_day": "hour_of_day", "minute": "minute_of_hour", "second": "second_of_minute",
   ]
 
-  /// What a function of SQL is called here.
+  /// Translates a SQL function call into its ES|QL equivalent.
   func translated(_ name: String, _ arguments: [ESQLNode], _ range: Range<Int>) -> ESQLNode.Kind {
     if let part = Self.parts[name], arguments.count == 1 {
       let text = ESQLNode(kind: .literal(.text(part), .keyword), range: range)
@@ -180,7 +180,7 @@ extension ESQLParser {
     return .call(Self.names[name] ?? name, arguments)
   }
 
-  /// `%` and `_` stand for what `*` and `?` do elsewhere.
+  /// Translates the `LIKE` wildcards `%` and `_` into `*` and `?`.
   static func pattern(_ node: ESQLNode) -> ESQLNode {
     guard case .literal(.text(let text), let type) = node.kind else { return node }
     let pattern = String(
@@ -195,7 +195,7 @@ extension ESQLParser {
     return ESQLNode(kind: .literal(.text(pattern), type), range: node.range)
   }
 
-  /// The index behind FROM: a name, or one in quotes.
+  /// Parses the index name after `FROM`, which may be quoted.
   mutating func source() throws(SearchFault) -> String {
     guard case .from(let names, _) = try from(), let name = names.first, names.count == 1 else {
       throw .unsupported("several sources in [_sql]")

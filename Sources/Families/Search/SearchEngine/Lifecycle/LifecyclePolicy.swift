@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// What is to happen to indices as they grow old.
+/// An index lifecycle management (ILM) policy: the actions to apply to an index as it ages.
 ///
 ///     hot ── rollover ──► warm ── min_age ──► cold ── min_age ──► delete
 ///
-/// Ages count from the rollover, or from the index's beginning if the policy has none.
+/// Age is measured from the rollover, or from index creation if the policy has no rollover.
 struct LifecyclePolicy {
   static let kind = "lifecycle"
 
@@ -15,7 +15,7 @@ struct LifecyclePolicy {
     var json: JSON
   }
 
-  /// In the order in which indices go through them.
+  /// The phase names, in the order in which an index passes through them.
   private static let phaseNames = ["hot", "warm", "cold", "delete"]
 
   private static let actionNames = [
@@ -30,13 +30,13 @@ struct LifecyclePolicy {
     "delete": ["wait_for_snapshot", "delete"],
   ]
 
-  /// They need what one process has not.
+  /// Unsupported actions, which need a snapshot repository.
   private static let missingActions = ["searchable_snapshot", "wait_for_snapshot"]
 
   let name: String
   let phases: [Phase]
 
-  /// - Parameter json: as requests write it: `{"phases": …}`.
+  /// - Parameter json: the policy in request format, `{"phases": …}`.
   init(_ name: String, _ json: JSON) throws(SearchFault) {
     self.name = name
     let members = try Options.read(json, of: .object("lifecycle_policy")) {

@@ -1,26 +1,26 @@
 import EngineAPI
 
-/// Brings indices through the phases of their policies, by requests like those that people send.
+/// Moves indices through their lifecycle phases by issuing ordinary REST requests.
 ///
-/// Nothing is noted of how far an index has come: that follows from its age, its settings, and when
-/// another one took its place. What has been done already is not done again.
+/// An index's progress is not stored, but derived from its age, its settings and its rollover time.
+/// Completed actions are not repeated.
 struct LifecycleRunner {
   let engine: SearchEngine
 
-  /// Where an index stands.
+  /// The lifecycle state of an index.
   struct State {
     var policy: LifecyclePolicy
-    /// From here on its age counts.
+    /// The time from which the index's age is measured.
     var beginningMilliseconds: Int64
-    /// Nil until the index is old enough for the first phase.
+    /// The current phase; nil until the index is old enough for the first one.
     var phase: LifecyclePolicy.Phase?
-    /// It waits to be large or old enough for the next one.
+    /// Whether the index is waiting to meet a rollover condition.
     var isFilling: Bool
   }
 
   private var catalog: Catalog { engine.catalog }
 
-  /// - Returns: nil for an index without a policy, or with one that is not there.
+  /// - Returns: nil if the index has no policy, or its policy does not exist.
   func state(of index: SearchIndex) -> State? {
     guard let name = index.settings["index.lifecycle.name"]?.text,
       let policy = catalog.lifecyclePolicy(name)
@@ -45,8 +45,8 @@ struct LifecycleRunner {
       phase: policy.phases.last { $0.ageMinMilliseconds <= age }, isFilling: false)
   }
 
-  /// The index that took what comes from another one: for data streams, and for folders of releases
-  /// that did not note the time.
+  /// The index that replaced this one in a rollover. Needed for data streams, and for data from
+  /// releases that did not record the rollover time.
   private func successor(of index: SearchIndex) -> SearchIndex? {
     if let stream = catalog.dataStream(ofIndex: index.name) {
       let later = stream.indices.drop { $0 != index.name }.dropFirst()
@@ -77,7 +77,7 @@ struct LifecycleRunner {
       clampedTo: min(times.filter { $0 > Double(engine.now) }.min() ?? 1e18, 1e18).rounded(.up))
   }
 
-  /// Does what is due.
+  /// Runs the lifecycle actions that are due.
   func run() throws(EngineError) {
     for name in catalog.indices.keys.sorted() {
       guard let index = catalog.indices[name], !index.isClosed, let state = state(of: index) else {
@@ -123,7 +123,7 @@ struct LifecycleRunner {
         guard index.access != nil || index.readers.count > most else { continue }
         requests.append(("POST", path + "/_forcemerge?max_num_segments=\(most)", .object([])))
       case "delete": requests.append(("DELETE", path, .object([])))
-      // What is left says on which nodes an index is, and there is one.
+      // The remaining actions control shard allocation, and have no effect on a single node.
       default: continue
       }
     }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// When an index is rolled over. One condition is enough.
+/// The conditions for rolling an index over. Meeting any one of them is enough.
 struct RolloverConditions {
   private var age: (text: String, milliseconds: Double)?
   private var documentCount: Int?
@@ -23,7 +23,7 @@ struct RolloverConditions {
     }
   }
 
-  /// Each condition as responses name it.
+  /// Evaluates each condition, labeled with its name in responses.
   func met(by index: SearchIndex, now: Int64) -> [(name: String, isMet: Bool)] {
     let ageMilliseconds = Double(now - index.creationMilliseconds)
     return [

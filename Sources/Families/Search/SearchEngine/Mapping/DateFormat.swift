@@ -1,9 +1,9 @@
 import DateTime
 import EngineAPI
 
-/// How a field or a request writes dates: `yyyy/MM/dd||epoch_millis`.
+/// The date format of a field or a request, such as `yyyy/MM/dd||epoch_millis`.
 ///
-/// The first alternative writes; all of them read, in their order.
+/// Formatting uses the first alternative. Parsing tries each one in order.
 ///
 /// **Source:** Elasticsearch, Mapping, `format`; java.time.format.DateTimeFormatter.
 struct DateFormat: Equatable, Sendable {
@@ -71,13 +71,14 @@ struct DateFormat: Equatable, Sendable {
     "year_month": "uuuu-MM", "year_month_day": "uuuu-MM-dd",
   ]
 
-  // Reading.
+  // Parsing.
 
   /// - Parameters:
-  ///   - zone: of a text that names none.
-  ///   - end: a missing time of day takes its last value: `2024-02` is the end of February 1.
+  ///   - zone: the time zone to assume if the text has none.
+  ///   - end: whether a missing time of day takes its last value: `2024-02` is the end of February
+  ///     1.
   func moment(_ text: String, in zone: TimeZone = .utc, end: Bool = false) -> Instant? {
-    // Stored documents may have other widths in a strict format.
+    // Stored documents may have dates that violate a strict format's field widths.
     moment(text, in: zone, end: end, checksWidths: true)
       ?? moment(text, in: zone, end: end, checksWidths: false)
   }
@@ -119,7 +120,7 @@ struct DateFormat: Equatable, Sendable {
     return moment
   }
 
-  // Writing.
+  // Formatting.
 
   func text(_ moment: Instant, in zone: TimeZone = .utc) -> String {
     let pattern: DatePattern?
@@ -166,7 +167,7 @@ extension DateFormat {
     return width != 1
   }
 
-  /// Whether a locale has the only names of months and weekdays that formats know.
+  /// Whether a locale is English, the only supported language for month and weekday names.
   static func isEnglish(locale: String) -> Bool {
     ["", "en", "english", "root"].contains(locale.lowercased().prefix { $0.isLetter })
   }

@@ -1,8 +1,8 @@
 import DateTime
 
-/// Dates that are reckoned: `now-1d/d`, `2024-02-01||+1M`.
+/// Date math expressions, such as `now-1d/d` and `2024-02-01||+1M`.
 enum DateMath {
-  /// - Parameter roundsUp: `/d` is the end of the day, and a date without a time its last moment.
+  /// - Parameter roundsUp: whether `/d`, or a date without a time, means the end of the day.
   static func moment(
     _ text: String, _ format: DateFormat, in zone: TimeZone, now: Int64, roundsUp: Bool
   ) throws(SearchFault) -> Instant {
@@ -53,7 +53,7 @@ enum DateMath {
   }
 }
 
-/// Units of the calendar, whose lengths differ.
+/// Calendar units, some of which vary in length.
 enum CalendarUnit: CaseIterable {
   case second, minute, hour, day, week, month, quarter, year
 
@@ -71,7 +71,7 @@ enum CalendarUnit: CaseIterable {
     }
   }
 
-  /// `1d`, `day`
+  /// Parses a calendar interval such as `1d` or `day`.
   init?(interval name: String) {
     let words: [String: CalendarUnit] = [
       "second": .second, "1s": .second, "minute": .minute, "1m": .minute, "hour": .hour,
@@ -82,7 +82,7 @@ enum CalendarUnit: CaseIterable {
     self = unit
   }
 
-  /// Nil where the length differs.
+  /// The length in seconds; nil for units of variable length.
   var secondCount: Int64? {
     switch self {
     case .second: 1
@@ -102,7 +102,7 @@ enum CalendarUnit: CaseIterable {
     }
   }
 
-  /// The beginning of the unit that a local time is in.
+  /// The start of the unit that contains a local time.
   func start(of local: Int64) -> Int64 {
     if self == .week {
       // 1970-01-01 was a Thursday.
@@ -115,7 +115,7 @@ enum CalendarUnit: CaseIterable {
     return time.localSeconds
   }
 
-  /// - Returns: nil beyond all dates.
+  /// - Returns: nil if the result is outside the supported date range.
   func adding(_ count: Int, to local: Int64) -> Int64? {
     let length = Double(secondCount ?? Int64(monthCount) * 2_629_746)
     guard (Double(local) + Double(count) * length).magnitude <= Double(Instant.secondsMax) else {
@@ -131,14 +131,14 @@ enum CalendarUnit: CaseIterable {
   }
 }
 
-/// Spans of time as settings and requests write them: `30s`, `1d`, `100nanos`.
+/// Time values in settings and requests, such as `30s`, `1d` or `100nanos`.
 enum Duration {
   private static let units: [(name: String, milliseconds: Double)] = [
     ("nanos", 1e-6), ("micros", 1e-3), ("ms", 1), ("s", 1000), ("m", 60_000), ("h", 3_600_000),
     ("d", 86_400_000), ("w", 604_800_000),
   ]
 
-  /// - Returns: nil for what is no span of time, or longer than three million years.
+  /// - Returns: nil if the text is not a time value, or exceeds about three million years.
   static func milliseconds(_ text: String) -> Double? {
     if text == "-1" || text == "0" { return Double(text) }
     let number = text.prefix { $0.isNumber || $0 == "." || $0 == "-" }
@@ -150,7 +150,7 @@ enum Duration {
     return length.magnitude <= 1e17 ? length : nil
   }
 
-  /// As answers say ages: `4.2d`, in the largest unit of which it is one at least.
+  /// Formats an age for a response in the largest unit that fits, such as `4.2d`.
   static func text(ofMilliseconds length: Int64) -> String {
     let unit = units.last { $0.name != "w" && Double(length) >= $0.milliseconds }
     guard let unit, unit.milliseconds >= 1 else { return "0ms" }
@@ -158,7 +158,7 @@ enum Duration {
     return "\(tenths / 10)" + (tenths % 10 == 0 ? "" : ".\(tenths % 10)") + unit.name
   }
 
-  /// - Parameter setting: what the text is said of, for the error.
+  /// - Parameter setting: the name of the setting, for the error message.
   static func milliseconds(_ text: String, of setting: String) throws(SearchFault) -> Double {
     guard let length = milliseconds(text) else {
       throw .illegalArgument(

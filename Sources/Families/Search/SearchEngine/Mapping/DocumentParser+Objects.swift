@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Fields whose values say more than one thing.
+/// Fields with structured values: `flattened` and `join`.
 extension DocumentParser {
-  /// All that an object holds: found in the field itself, and under `field.key`.
+  /// Indexes each leaf of a `flattened` object, both in the field itself and under `field.key`.
   mutating func addLeaves(of value: JSON, to field: Field, path: String) throws(SearchFault) {
     switch value {
     case .object(let members):
@@ -34,7 +34,7 @@ extension DocumentParser {
     }
   }
 
-  /// `"question"`, or `{"name": "answer", "parent": "1"}`
+  /// Indexes a `join` value: `"question"`, or `{"name": "answer", "parent": "1"}`.
   mutating func addRelation(_ value: JSON, to field: Field) throws(SearchFault) {
     guard let name = (value.isObject ? value["name"] : value)?.text else {
       throw SearchFault(
@@ -64,7 +64,7 @@ extension DocumentParser {
   }
 }
 
-/// Which documents of an index belong to which, as a field of the type `join` has it.
+/// The parent-child relations that a `join` field defines.
 ///
 ///     {"question": ["answer", "comment"], "answer": "vote"}
 struct JoinRelations {
@@ -84,6 +84,7 @@ struct JoinRelations {
     members.filter { $0.name == name }.flatMap { $0.value.list.compactMap(\.text) }
   }
 
-  /// Where parents of a kind have their ids, and their children have the same.
+  /// The name of the hidden field that holds the parent ID for parents of a type and their
+  /// children.
   func keyField(of parent: String) -> String { field.name + "#" + parent }
 }

@@ -1,22 +1,22 @@
 import EngineAPI
 import Geo
 
-/// A document, or an object in it that is searched by itself, as values of fields.
+/// The field values of a root document or of one nested object.
 struct ParsedDocument {
-  /// The nested object; nil for the document as a whole.
+  /// The path of the nested object; nil for the root document.
   var nestedPath: String?
-  /// Its number among those of the same path.
+  /// The nested object's position among those with the same path.
   var offset = 0
   var values: [(field: Field, value: FieldValue)] = []
 }
 
-/// Takes a document apart by a mapping.
+/// Flattens a document into field values according to a mapping.
 ///
 ///     {"user": {"name": "Ann"}, "tags": ["a", "b"]} → user.name: Ann · tags: a · tags: b
 ///
-/// Nested objects come before the document that they are in.
+/// Nested objects precede the document that contains them.
 struct DocumentParser {
-  /// A document's own fields cannot have these names.
+  /// Metadata field names, which a document's source cannot use.
   static let metadataNames: Set<String> = [
     "_id", "_index", "_routing", "_source", "_type", "_version", "_seq_no", "_field_names",
     "_ignored",
@@ -24,8 +24,8 @@ struct DocumentParser {
 
   let mapping: Mapping
   let id: String
-  /// The document has been accepted before, maybe by other rules. What does not fit those of now is
-  /// ignored, and nothing is refused.
+  /// Whether the document is already stored, possibly under older rules. Values that violate the
+  /// current rules are then ignored instead of rejected.
   let isKept: Bool
   private var documents: [ParsedDocument] = []
   /// Fields whose values could not be indexed.
@@ -39,7 +39,7 @@ struct DocumentParser {
     self.isKept = isKept
   }
 
-  /// - Parameter isKept: for documents that are there already; these are never refused.
+  /// - Parameter isStored: true for an already stored document, which is never rejected.
   static func parse(
     _ source: JSON, id: String, _ mapping: Mapping, isKept: Bool = false
   ) throws(SearchFault) -> (documents: [ParsedDocument], ignored: [String]) {
@@ -92,7 +92,7 @@ struct DocumentParser {
     }
   }
 
-  /// A dotted name cannot continue the name of a field.
+  /// Rejects a dotted name whose prefix is a leaf field instead of an object.
   private func checkParents(of name: String) throws(SearchFault) {
     for dot in name.indices where name[dot] == "." {
       guard let field = mapping.fields[String(name[..<dot])] else { continue }
@@ -120,7 +120,7 @@ struct DocumentParser {
     if object.isInRoot, !object.isInParent || open.count > 1 { open[0].values += document.values }
   }
 
-  /// Whether an array is one value and not several.
+  /// Whether a value is a single field value, even if it is an array such as a vector.
   private func isWhole(_ value: JSON, _ field: Field) -> Bool {
     guard case .array(let elements) = value else { return true }
     switch field.type {
@@ -130,7 +130,7 @@ struct DocumentParser {
     }
   }
 
-  /// - Parameter isCopy: copies are not copied on.
+  /// - Parameter isCopy: true for a value from `copy_to`, which is not copied again.
   private mutating func add(_ value: JSON, to field: Field, isCopy: Bool = false)
     throws(SearchFault)
   {
@@ -162,7 +162,7 @@ struct DocumentParser {
     for subfield in field.subfields where withSubfields { try addNull(to: subfield) }
   }
 
-  /// Keeps a value. A copy from a nested object may belong to a document around it.
+  /// Adds a value to its document. A `copy_to` from a nested object may target an enclosing one.
   mutating func note(_ value: FieldValue, of field: Field) {
     let position = open.lastIndex { $0.nestedPath == field.nestedPath } ?? open.count - 1
     open[position].values.append((field, value))

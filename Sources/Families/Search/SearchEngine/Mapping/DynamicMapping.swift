@@ -8,7 +8,7 @@ struct DynamicMapping {
   private let mapping: Mapping
   /// See ``WriteOptions/doubleFields``.
   private let doubleFields: Set<String>
-  /// The new fields and objects by their full names, in the order in which they were found.
+  /// The new fields and objects, with their full names, in order of discovery.
   private var found: [JSON.Member] = []
   private var positions: [String: Int] = [:]
   /// New runtime fields.
@@ -22,7 +22,7 @@ struct DynamicMapping {
   static func additions(for source: JSON, to mapping: Mapping, _ doubleFields: Set<String>)
     throws(SearchFault) -> JSON?
   {
-    // Most documents bring nothing new.
+    // Fast path: most documents have no new fields.
     if source.members.allSatisfy({ mapping.field($0.name)?.isSettled ?? false }) { return nil }
     var reader = DynamicMapping(mapping, doubleFields)
     guard let root = mapping.objects[""], root.isEnabled else { return nil }
@@ -52,7 +52,7 @@ struct DynamicMapping {
     }
   }
 
-  /// `"a.b": 1` as `{"a": {"b": 1}}`.
+  /// Expands `"a.b": 1` to `{"a": {"b": 1}}`.
   private func expanded(_ member: JSON.Member) throws(SearchFault) -> JSON {
     let names = member.name.split(separator: ".", omittingEmptySubsequences: false)
     guard !names.contains("") else {
@@ -97,12 +97,12 @@ struct DynamicMapping {
     for element in elements { try read(element, path: name, own) }
   }
 
-  /// The values of an array and of the arrays in it, without nulls.
+  /// The flattened elements of an array, without nulls.
   private static func elements(of value: JSON) -> [JSON] {
     if case .array(let values) = value { values.flatMap(elements) } else { value.list }
   }
 
-  /// A copy may go to a new field. Copies are not copied again.
+  /// Maps the `copy_to` targets, which may be new fields. Copies are not copied again.
   private mutating func readCopies(of value: JSON, to targets: [String]) throws(SearchFault) {
     for target in targets where mapping.field(target) == nil && positions[target] == nil {
       guard !isInCopy, let root = mapping.objects[""] else { return }
@@ -173,7 +173,7 @@ struct DynamicMapping {
     }
   }
 
-  /// The type of a value as templates name it, and for a date the format that read it.
+  /// A value's type as named in dynamic templates, and for a date the format that parsed it.
   private func kind(of value: JSON) throws(SearchFault) -> (type: String, format: String?) {
     switch value {
     case .bool: return ("boolean", nil)
@@ -203,7 +203,7 @@ struct DynamicMapping {
 }
 
 extension Field {
-  /// Whether its values never change the mapping.
+  /// Whether the field's values can never change the mapping.
   fileprivate var isSettled: Bool {
     copiesTo.isEmpty && (type != .constantKeyword || parameters["value"] != nil)
   }

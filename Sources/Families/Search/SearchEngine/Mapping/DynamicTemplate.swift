@@ -10,11 +10,11 @@ struct DynamicTemplate {
   private static let types = ["object", "string", "long", "double", "boolean", "date", "binary"]
 
   private var wantedTypes = types
-  /// By option: `match`, `unmatch`, `path_match` and `path_unmatch`.
+  /// The patterns of `match`, `unmatch`, `path_match` and `path_unmatch`.
   private var patterns: [(option: String, patterns: [String])] = []
   private var isRegex = false
   private var mapping = JSON.null
-  /// The template defines a runtime field.
+  /// Whether the template defines a runtime field.
   private(set) var isRuntime = false
 
   /// - Parameter json: an element of `dynamic_templates`.
@@ -50,7 +50,7 @@ struct DynamicTemplate {
     }
   }
 
-  /// Refuses a template whose mapping is invalid for every type that it matches.
+  /// Rejects a template whose mapping is invalid for every type that it matches.
   func check(with reader: MappingReader) throws(SearchFault) {
     guard !Options.isLenient else { return }
     for pattern in patterns.flatMap(\.patterns) where isRegex {

@@ -1,30 +1,31 @@
 import EngineAPI
 
-/// A field of an index: what its values are, and how they are looked for.
+/// A mapped field of an index: its type, and how it is indexed and searched.
 final class Field {
-  /// With the names of the objects that it is in: `user.name`.
+  /// The full dotted path, such as `user.name`.
   let name: String
   let type: FieldType
   let parameters: JSON
-  /// The nested object that it is in; nil if there is none.
+  /// The path of the enclosing nested object; nil if there is none.
   let nestedPath: String?
   let isIndexed: Bool
   let hasDocValues: Bool
   let isStored: Bool
   let format: DateFormat
   let scalingFactor: Double
-  /// Nil where the index's setting applies.
+  /// The field's `ignore_malformed`; nil if the index setting applies.
   let ignoresMalformed: Bool?
   let coerces: Bool?
-  /// The positions between two values of a text field.
+  /// The position gap between two values of a text field.
   let positionGap: Int
   let ignoreAbove: Int
   let hasNorms: Bool
   let hasPositions: Bool
   let copiesTo: [String]
-  /// The same value looked at in other ways: `name.keyword`.
+  /// Multi-fields, which index the same value in other ways, such as `name.keyword`.
   private(set) var subfields: [Field] = []
-  /// Words that are put together, of ``FieldType/searchAsYouType``: 1 for none.
+  /// The number of words per shingle in a ``FieldType/searchAsYouType`` subfield; 1 for other
+  /// fields.
   let shingleSize: Int
   let isPrefixField: Bool
 
@@ -94,10 +95,10 @@ final class Field {
   var searchAnalyzerName: String? { parameters["search_analyzer"]?.text }
   var normalizerName: String? { parameters["normalizer"]?.text }
 
-  /// Whether aggregations and sorting can read it.
+  /// Whether the field can be used for aggregations and sorting.
   var isAggregatable: Bool { hasDocValues || parameters["fielddata"]?.bool == true }
 
-  // Numbers are kept as integers in the order of their values.
+  // Decodes a stored number. Numbers are stored as integers that preserve their order.
 
   func double(of stored: Int64) -> Double {
     switch type {
@@ -123,7 +124,7 @@ extension JSON {
 }
 
 extension Int64 {
-  /// The nearest whole number; at the ends if it is beyond them.
+  /// Converts a double by truncation, saturating at the integer bounds. NaN becomes 0.
   init(clampedTo value: Double) {
     if value.isNaN {
       self = 0
@@ -135,7 +136,7 @@ extension Int64 {
   }
 }
 
-/// Doubles as integers that are in the same order.
+/// An order-preserving encoding of doubles as integers.
 enum SortableNumber {
   static func bits(_ value: Double) -> Int64 {
     let bits = Int64(bitPattern: (value == 0 ? 0 : value).bitPattern)
@@ -147,7 +148,7 @@ enum SortableNumber {
   }
 }
 
-/// Numbers of 16 bits, rounded to the nearest one that they can hold: 11 binary digits.
+/// Rounds numbers to half precision (16 bits, of which 11 are significant).
 enum HalfFloat {
   static func rounded(_ value: Double) -> Double {
     guard value != 0, value.isFinite else { return value }

@@ -15,9 +15,9 @@ struct FieldParameter {
   let form: Form
   let standard: JSON
   var isUpdatable = false
-  /// Loupe has only the default behavior, and refuses other values.
+  /// Whether Loupe supports only the default value and rejects others.
   var isFixed = false
-  /// Shown in the mapping even if it has its default value.
+  /// Whether the mapping shows the parameter even if it has its default value.
   var isExplicit = false
 
   private init(_ name: String, _ form: Form, _ standard: JSON = .null) {
@@ -64,7 +64,7 @@ struct FieldParameter {
   private static let ignoreAbove = Self("ignore_above", .int(from: 0), 2_147_483_647).updatable
   private static let similarity = Self("similarity", .text)
   private static let searchAnalyzer = Self("search_analyzer", .text).updatable
-  /// A hint: ordinals are always built with a segment.
+  /// Accepted but ignored, because ordinals are always built with a segment.
   private static let eagerOrdinals = Self("eager_global_ordinals", .flag, false).updatable
   private static let basic = [boost, index, docValues, store]
   private static let date = [
@@ -89,7 +89,7 @@ struct FieldParameter {
   private static let text = [
     eagerOrdinals, Self("position_increment_gap", .int(from: 0), 100),
     Self("fielddata", .flag, false).updatable, Self("fielddata_frequency_filter", .object).fixed,
-    // Hints: phrase and prefix queries find the same documents without these.
+    // Accepted but ignored: phrase and prefix queries find the same documents without these.
     Self("index_phrases", .flag, false), Self("index_prefixes", .object),
   ]
   private static let completion = [
@@ -102,7 +102,7 @@ struct FieldParameter {
     Self("dims", .int(from: 1)), index.explicit,
     Self("similarity", .choice(VectorSimilarity.allCases.map(\.rawValue)), "cosine").explicit,
     Self("element_type", .text, "float").fixed,
-    // A hint: the graph's parameters affect only recall and speed.
+    // Accepted but ignored: the graph's parameters affect only recall and speed.
     Self("index_options", .object).updatable,
   ]
 

@@ -1,4 +1,4 @@
-/// What a field holds, by the names of mappings.
+/// A field's data type. The raw value is its name in mappings.
 enum FieldType: String, CaseIterable {
   case text, keyword, wildcard, constantKeyword = "constant_keyword"
   case matchOnlyText = "match_only_text"
@@ -19,7 +19,7 @@ enum FieldType: String, CaseIterable {
     }
   }
 
-  /// Whole values are its terms.
+  /// Whether each value is indexed as a single term.
   var isKeyword: Bool {
     switch self {
     case .keyword, .wildcard, .constantKeyword, .join, .flattened: true
@@ -43,17 +43,17 @@ enum FieldType: String, CaseIterable {
 
   var isDate: Bool { self == .date || self == .dateNanos }
 
-  /// Kept as numbers of 64 bits.
+  /// Whether values are stored as 64-bit numbers.
   var isNumeric: Bool { isInteger || isFloating || isDate || self == .boolean }
 
-  /// Whether it has the parameter `ignore_malformed`.
+  /// Whether the type supports the `ignore_malformed` parameter.
   var canBeMalformed: Bool {
     isInteger || isFloating || isDate || self == .ip || self == .geoPoint || self == .geoShape
   }
 
   var isRange: Bool { rawValue.hasSuffix("_range") }
 
-  /// What a range is one of.
+  /// The element type of a range type.
   var rangeElement: FieldType? {
     switch self {
     case .integerRange: .integer
@@ -66,11 +66,11 @@ enum FieldType: String, CaseIterable {
     }
   }
 
-  /// The values that an integer may have.
+  /// The valid range of an integer type.
   var bounds: ClosedRange<Int64>? {
     switch self {
     case .long, .tokenCount: Int64.min...Int64.max
-    // Its upper half is not there yet.
+    // Values above `Int64.max` are not supported yet.
     case .unsignedLong: 0...Int64.max
     case .integer: Int64(Int32.min)...Int64(Int32.max)
     case .short: Int64(Int16.min)...Int64(Int16.max)

@@ -3,7 +3,7 @@ import Geo
 
 /// The `geo_point` field type, which stores coordinates to a ten-millionth of a degree.
 extension GeoPoint {
-  /// `{"lat": 41, "lon": -71}`, `"41,-71"`, `[-71, 41]`, `"POINT (-71 41)"`, a geohash
+  /// Parses `{"lat": 41, "lon": -71}`, `"41,-71"`, `[-71, 41]`, `"POINT (-71 41)"` or a geohash.
   /// - Parameter normalizes: wraps coordinates that are out of range, which are otherwise invalid.
   init?(_ json: JSON, normalizes: Bool = false) {
     guard let given = GeoPoint(unchecked: json), normalizes || given.isValid,
@@ -12,7 +12,7 @@ extension GeoPoint {
     self = point
   }
 
-  /// - Parameter corner: the corner of its cell that a geohash stands for.
+  /// - Parameter corner: for a geohash, which corner of its cell to use.
   fileprivate init?(unchecked json: JSON, corner: (isTop: Bool, isRight: Bool) = (false, false)) {
     switch json {
     case .object:
@@ -73,14 +73,14 @@ extension GeoPoint {
     return GeoHash(inner, step: 30).text(length: length)
   }
 
-  /// - Parameter isText: `POINT (-71 41)` in place of an object.
+  /// - Parameter isText: true for WKT such as `POINT (-71 41)`, false for a GeoJSON object.
   func json(isText: Bool) -> JSON {
     isText
       ? .string("POINT (\(longitude) \(latitude))")
       : ["coordinates": [.double(longitude), .double(latitude)], "type": "Point"]
   }
 
-  // Both in one number.
+  // Latitude and longitude packed into one integer.
 
   var stored: Int64 {
     let (y, x) = (Int64((latitude * 1e7).rounded()), Int64((longitude * 1e7).rounded()))
@@ -104,7 +104,7 @@ extension GeoPoint {
     return (x * x + y * y).squareRoot() * radians * 6_371_008.7714
   }
 
-  /// The tile of a web map that it is on: column and row at a zoom from 0 to 29.
+  /// The column and row of the web map tile that contains the point, at a zoom level from 0 to 29.
   func tile(zoom: Int) -> (x: Int, y: Int) {
     let count = Double(1 << zoom)
     let x = Int(((longitude + 180) / 360 * count).rounded(.down))
@@ -117,14 +117,14 @@ extension GeoPoint {
   }
 }
 
-/// A part of the map between two latitudes and two longitudes; it may go over the date line.
+/// A bounding box of latitudes and longitudes, which may cross the date line.
 struct GeoBox {
   private let north: Double
   private let west: Double
   private let south: Double
   private let east: Double
 
-  /// By two corners, or by its sides.
+  /// Parses a box given by two corners or by its four sides.
   /// - Parameter normalizes: wraps coordinates that are out of range, which are otherwise invalid.
   init(_ json: JSON, normalizes: Bool = false) throws(SearchFault) {
     var sides: [String: Double] = [:]
@@ -178,14 +178,13 @@ struct GeoBox {
 }
 
 extension Options {
-  /// Whether `validation_method` wraps coordinates that are out of range, which are otherwise
-  /// refused.
+  /// Whether `validation_method` wraps out-of-range coordinates instead of rejecting them.
   func coercesCoordinates() throws(SearchFault) -> Bool {
     try choice("validation_method", ["strict", "coerce", "ignore_malformed"]) == "coerce"
   }
 }
 
-/// Distances as requests write them: `5km`, `300`.
+/// Distances in requests, such as `5km` or `300`.
 enum Distance {
   private static let units: [(name: String, metres: Double)] = [
     ("km", 1000), ("kilometers", 1000), ("nmi", 1852), ("mi", 1609.344), ("miles", 1609.344),

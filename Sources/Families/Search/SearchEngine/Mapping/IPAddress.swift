@@ -14,7 +14,7 @@ enum IPAddress {
     return IPAddressText.text(address, style: .compressed)
   }
 
-  /// The first and the last address of `10.0.0.0/8`.
+  /// The first and last address of a CIDR block such as `10.0.0.0/8`.
   static func range(of text: String) -> (first: [UInt8], last: [UInt8])? {
     let parts = text.split(separator: "/")
     guard let address = parts.first.flatMap({ bytes(of: String($0)) }) else { return nil }
@@ -32,7 +32,7 @@ enum IPAddress {
 }
 
 extension String {
-  /// The parts between marks. An empty mark parts nothing.
+  /// Splits the string at a separator. An empty separator leaves it whole.
   func components(separatedBy mark: String) -> [String] {
     let (text, mark) = (Array(utf8), Array(mark.utf8))
     guard let first = mark.first else { return [self] }
@@ -51,7 +51,7 @@ extension String {
     return parts + [String(decoding: text[start...], as: UTF8.self)]
   }
 
-  /// The same in linear time, however often the mark nearly matches.
+  /// Splits at a long separator in linear time, however often the separator partially matches.
   ///
   /// **Source:** Knuth, Morris, Pratt, "Fast Pattern Matching in Strings", 1977.
   private static func components(of text: [UInt8], separatedByLong mark: [UInt8]) -> [String] {

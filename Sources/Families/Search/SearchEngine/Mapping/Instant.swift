@@ -2,9 +2,9 @@ import DateTime
 
 /// A point in time, to the nanosecond.
 struct Instant: Equatable, Comparable, Sendable {
-  /// Since 1970-01-01T00:00:00Z.
+  /// Seconds since 1970-01-01T00:00:00Z.
   var seconds: Int64
-  /// From 0 to 999,999,999.
+  /// The fraction of the second, from 0 to 999,999,999.
   var nanoseconds: Int64 = 0
 
   init(seconds: Int64, nanoseconds: Int64 = 0) {
@@ -17,28 +17,28 @@ struct Instant: Equatable, Comparable, Sendable {
     (seconds, nanoseconds) = (quotient, remainder * 1_000_000)
   }
 
-  /// - Parameter count: of nanoseconds since 1970.
+  /// - Parameter count: nanoseconds since the Unix epoch.
   init(nanosecondCount count: Int64) {
     (seconds, nanoseconds) = Calendar.floorDivide(count, 1_000_000_000)
   }
 
-  /// No date is further from 1970: 200,000,000 years.
+  /// The maximum distance of a date from 1970: 200,000,000 years.
   static let secondsMax: Int64 = 200_000_000 * 31_556_952
 
   var isValid: Bool { seconds.magnitude <= Self.secondsMax }
 
-  /// A number as a date's milliseconds, at the ends if it is beyond all dates.
+  /// Clamps a millisecond timestamp to the supported date range.
   static func nearest(_ milliseconds: Int64) -> Int64 {
     min(max(milliseconds, -secondsMax * 1000), secondsMax * 1000)
   }
 
-  /// Saturates at both ends.
+  /// Milliseconds since the Unix epoch, saturating on overflow.
   var milliseconds: Int64 {
     let (product, overflows) = seconds.multipliedReportingOverflow(by: 1000)
     return overflows ? (seconds < 0 ? .min : .max) : product &+ nanoseconds / 1_000_000
   }
 
-  /// Nil where 64 bits can't hold it.
+  /// Nanoseconds since the Unix epoch; nil if that overflows 64 bits.
   var nanosecondCount: Int64? {
     let (product, overflows) = seconds.multipliedReportingOverflow(by: 1_000_000_000)
     let (sum, again) = product.addingReportingOverflow(nanoseconds)
@@ -53,8 +53,8 @@ struct Instant: Equatable, Comparable, Sendable {
 extension Instant {
   /// Parses ISO 8601 as `strict_date_optional_time` does: `2024`, `2024-02-01T10:30Z`.
   /// - Parameters:
-  ///   - zone: applies if the text names none.
-  ///   - end: missing fields take their last values.
+  ///   - zone: the time zone to assume if the text has none.
+  ///   - end: whether missing fields take their last values.
   init?(iso text: String, in zone: TimeZone = .utc, end: Bool = false) {
     let syntax = ISO8601(
       [.partialDate, .singleDigits, .emptyTime, .hourOnly, .hour24, .decimalComma],
@@ -81,7 +81,7 @@ extension Instant {
 }
 
 extension TimeZone {
-  /// `+02:00`, `-0530`, `+2`, `Z`, `Europe/Berlin`
+  /// Parses a time zone such as `+02:00`, `-0530`, `+2`, `Z` or `Europe/Berlin`.
   ///
   /// Offsets are read loosely, because recovery parses the dates of stored documents again.
   init?(_ text: String) {

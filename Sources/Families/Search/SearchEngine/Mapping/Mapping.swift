@@ -1,45 +1,45 @@
 import EngineAPI
 import RegularExpressions
 
-/// What an index knows of its fields.
+/// The field definitions of an index.
 ///
-/// The JSON that describes them is what counts, and what `GET /INDEX/_mapping` shows; the tables
-/// are made of it.
+/// The JSON description, which `GET /INDEX/_mapping` returns, is the source of truth. The lookup
+/// tables are derived from it.
 struct Mapping {
-  /// `{"dynamic": …, "properties": {…}}`
+  /// The mapping as JSON: `{"dynamic": …, "properties": {…}}`.
   private(set) var description: JSON
-  /// Every field by its full name, also those that are made beside another one.
+  /// All fields, including multi-fields, keyed by full name.
   private(set) var fields: [String: Field] = [:]
   /// Full names of fields, without multi-fields.
   private var ownNames: Set<String> = []
   private(set) var objects: [String: ObjectField] = [:]
-  /// Other names of fields.
+  /// The target of each field alias.
   private(set) var aliases: [String: String] = [:]
   private var hasFlattened = false
-  /// Fields that hold queries.
+  /// The names of the `percolator` fields.
   private(set) var queryFields: [String] = []
   /// Text fields that can be sorted and aggregated.
   private(set) var fielddataFields: [String] = []
   /// The `constant_keyword` fields that have a value.
   private(set) var constantFields: [Field] = []
-  /// The fields with `copy_to`, in their order.
+  /// The names of the fields with `copy_to`, in mapping order.
   private(set) var copyingFields: [String] = []
   private var joinFields: [String] = []
   var settings: MappingSettings
 
-  /// An object in documents.
+  /// An object field.
   struct ObjectField {
     var isNested: Bool
-    /// The nested object that it is in, or that it is.
+    /// The path of the closest nested object: this one, or one that encloses it.
     var nestedPath: String?
     var dynamic: Dynamic
     var isEnabled: Bool
-    /// The values of a nested object are also indexed in its parent, or in the whole document.
+    /// Whether a nested object's values are also indexed in its parent, or in the root document.
     var isInParent = false
     var isInRoot = false
   }
 
-  /// What happens to fields that nobody has described.
+  /// The `dynamic` setting: how unmapped fields are handled.
   enum Dynamic: String {
     case added = "true"
     case ignored = "false"
@@ -47,20 +47,20 @@ struct Mapping {
     case runtime
   }
 
-  /// An empty mapping.
+  /// Creates an empty mapping.
   init(settings: MappingSettings = MappingSettings()) throws(SearchFault) {
     (description, self.settings) = (.object([]), settings)
     try rebuild()
   }
 
-  /// - Parameter description: of an existing index, so no limit applies.
+  /// - Parameter description: the mapping of an existing index, to which no limits apply.
   init(kept description: JSON) throws(SearchFault) {
     (self.description, settings) = (MappingReader.normalized(description), MappingSettings())
     try rebuild()
   }
 
   /// Checks another description, and adds it. An index that exceeds a limit gets no new fields.
-  /// - Parameter isNew: no document has been indexed under this mapping.
+  /// - Parameter isNew: whether no document has been indexed under this mapping yet.
   mutating func merge(_ other: JSON, isNew: Bool = false) throws(SearchFault) {
     var merged = self
     let checked = try MappingReader(settings: settings).read(other)
@@ -93,7 +93,7 @@ struct Mapping {
 
   private var nestedCount: Int { objects.values.count(where: \.isNested) }
 
-  /// Fields with those made beside others, objects, and other names.
+  /// The number of fields, including multi-fields, objects and aliases.
   var count: Int { fields.count + objects.count - 1 + aliases.count }
 
   /// Adds new fields to the tables without building the existing ones again.
@@ -116,7 +116,7 @@ struct Mapping {
         return false
       }
     }
-    // These kinds of field have an order, or rules that involve other fields.
+    // The listed kinds of field are ordered or depend on other fields, so they need a rebuild.
     return listedCount(self) == before
   }
 
@@ -189,13 +189,13 @@ struct Mapping {
     for subfield in field.subfields { insert(subfield) }
   }
 
-  /// A field by its name or by another name of it.
+  /// Looks up a field by its name or alias.
   func field(_ name: String) -> Field? {
     let name = aliases.isEmpty ? name : aliases[name] ?? name
     return fields[name] ?? (hasFlattened ? leaf(name) : nil)
   }
 
-  /// What stands below a field that takes whole objects.
+  /// A keyword field for a key inside a `flattened` field.
   private func leaf(_ name: String) -> Field? {
     for dot in name.indices where name[dot] == "." {
       guard let owner = fields[String(name[..<dot])], owner.type == .flattened else { continue }
@@ -204,7 +204,7 @@ struct Mapping {
     return nil
   }
 
-  /// With fields that a search computes, in place of those with the same names.
+  /// The mapping with runtime fields added. They shadow mapped fields with the same names.
   func computing(_ computed: [JSON.Member]) throws(SearchFault) -> Mapping {
     var result = self
     result.description.set(
@@ -214,14 +214,14 @@ struct Mapping {
     return result
   }
 
-  /// Names that a pattern with `*` means, of fields and of their other names, in order.
+  /// The sorted names of the fields and aliases that match a wildcard pattern.
   func names(matching pattern: String) -> [String] {
     guard pattern.contains("*") else { return field(pattern) == nil ? [] : [pattern] }
     let glob = Glob(pattern)
     return (Array(fields.keys) + aliases.keys).filter(glob.matches).sorted()
   }
 
-  /// Where documents have the values of a field: one beside another has those of that one.
+  /// The path of a field's values in `_source`. A multi-field uses the path of its parent.
   func sourcePath(of field: Field) -> [String] {
     var name = field.name[...]
     if !ownNames.contains(field.name), let dot = name.lastIndex(of: "."),
@@ -237,8 +237,8 @@ struct Mapping {
     fields.values.filter { other.fields[$0.name] !== $0 }
   }
 
-  /// Whether documents that were indexed by another mapping may have values that this one would
-  /// index in more ways. Fields that come with a new document were in none before.
+  /// Whether documents indexed under `other` may have values that this mapping would index in
+  /// additional ways. A dynamically added field cannot occur in older documents.
   func findsMore(than other: Mapping, in changed: [Field]) -> Bool {
     let addsItself = other.objects.values.allSatisfy { $0.dynamic == .added }
     return changed.contains { field in

@@ -2,8 +2,8 @@ import EngineAPI
 
 /// Adds a checked mapping to an existing one.
 struct MappingMerger {
-  /// No document has been indexed under the old mapping, as when templates are combined. Later
-  /// definitions then replace earlier ones.
+  /// Whether no document has been indexed under the old mapping, as when templates are combined.
+  /// Later definitions then replace earlier ones.
   let isNew: Bool
 
   func mergeRoot(_ old: JSON, _ new: JSON) throws(SearchFault) -> JSON {
@@ -68,7 +68,7 @@ struct MappingMerger {
   private func merge(_ old: JSON?, _ new: JSON, path: String) throws(SearchFault) -> JSON {
     func isObject(_ type: String) -> Bool { type == "object" || type == "nested" }
     let before = (old ?? new)["type"]?.text ?? "object"
-    // New fields of a nested object come without its type.
+    // An update that adds fields to a nested object need not repeat its type.
     let after = new["type"]?.text ?? (before == "nested" ? before : "object")
     guard let old, before == after || !isNew else {
       return isObject(after)
@@ -89,7 +89,7 @@ struct MappingMerger {
     if isObject(before) { return try mergeObject(old, new, path: path + ".") }
     if !isNew { try Self.checkUpdate(old, new, path: path) }
     var result = new
-    // Multi-fields stay when they are not named again.
+    // Existing multi-fields are kept even if the update omits them.
     var fields = old["fields"] ?? .object([])
     for field in new["fields"]?.members ?? [] {
       fields.set(
@@ -106,7 +106,7 @@ struct MappingMerger {
       let was = try Options.readingStored { () throws(SearchFault) in
         try Options.read(old, of: .component(path), parameter.read) ?? parameter.standard
       }
-      // Norms can be dropped, but not restored. A constant gets its value once.
+      // Norms can be disabled but not re-enabled. A `constant_keyword` value can be set only once.
       let isAllowed = name == "norms" ? was == true : name == "value" && was == .null
       if isAllowed || parameter.isUpdatable && name != "norms" { continue }
       try requireSame(name, was, new[name] ?? parameter.standard, path)

@@ -1,7 +1,8 @@
 import EngineAPI
 
-/// Checks a mapping from a request, and puts it into the form that `GET _mapping` shows: dotted
-/// names become objects, fields are sorted, values have their types, and defaults are left out.
+/// Validates a mapping from a request and normalizes it to the form that `GET _mapping` returns:
+/// dotted names become objects, fields are sorted, values have their types, and defaults are
+/// omitted.
 struct MappingReader {
   let settings: MappingSettings
 
@@ -17,7 +18,7 @@ struct MappingReader {
     return found
   }
 
-  /// With an object for each name before a dot, and fields in the order of their names.
+  /// Expands dotted names into objects, and sorts fields by name.
   static func normalized(_ description: JSON) -> JSON {
     guard let list = description["properties"], list.isObject else { return description }
     let members = list.members.map { JSON.Member($0.name, normalized($0.value)) }
@@ -35,7 +36,7 @@ struct MappingReader {
   }
 
   private static func insert(_ value: JSON, at path: Substring, into properties: inout JSON) {
-    // A name that is too deep stays whole, and is refused later.
+    // A name that is too deep is left unsplit, and is rejected later.
     guard path.utf8.count(where: { $0 == UInt8(ascii: ".") }) < MappingSettings.depthLimitMax,
       let dot = path.firstIndex(of: "."), dot != path.startIndex,
       path.index(after: dot) != path.endIndex
@@ -52,7 +53,7 @@ struct MappingReader {
     properties.set(name, object)
   }
 
-  /// Refuses a long description before anything is made of it.
+  /// Rejects a mapping with too many fields before any work is spent on it.
   private func checkCount(of description: JSON) throws(SearchFault) {
     var open = [description]
     var count = 0
@@ -143,7 +144,7 @@ struct MappingReader {
       })
   }
 
-  /// An object or a field.
+  /// Reads an object or a field.
   func property(_ json: JSON, name: String) throws(SearchFault) -> JSON {
     guard json.isObject else {
       throw Self.fault(
@@ -228,7 +229,7 @@ struct MappingReader {
     return .object(members.sorted { $0.name < $1.name })
   }
 
-  /// The rules that involve more than the type of one parameter.
+  /// Checks the rules that go beyond the type of a single parameter.
   private func check(_ field: Field, _ options: Options) throws(SearchFault) {
     let parameters = field.parameters
     let required: [FieldType: String] = [
@@ -269,7 +270,7 @@ struct MappingReader {
 }
 
 extension JSON {
-  /// As Java prints maps and lists: `{a=1, b=[x]}`.
+  /// The value formatted as Java prints maps and lists: `{a=1, b=[x]}`.
   var javaText: String {
     switch self {
     case .object(let members):

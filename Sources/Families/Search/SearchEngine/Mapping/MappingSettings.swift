@@ -6,7 +6,7 @@ struct MappingSettings {
   static let depthLimitMax = 50
 
   let fieldCountMax: Int
-  /// Of objects in each other, counting the document.
+  /// The maximum nesting depth of objects, counting the document itself.
   let depthMax: Int
   let nestedFieldCountMax: Int
   let nestedObjectCountMax: Int

@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension ValueReader {
-  /// The rules for a new document's values that are stricter than those for reading them.
+  /// Validates a value in a new document, by stricter rules than those for reading it.
   static func check(_ json: JSON, for field: Field, coerces: Bool) throws(SearchFault) {
     switch field.type {
     case .constantKeyword:
@@ -37,7 +37,7 @@ extension ValueReader {
     }
   }
 
-  /// Without `coerce`, a number is not a string, and an integer has no fraction.
+  /// Without `coerce`, a number cannot be a string, and an integer cannot have a fraction.
   private static func checkNumber(_ json: JSON, _ type: FieldType) throws(SearchFault) {
     guard type.isInteger || type.isFloating else { return }
     if json.stringValue != nil { throw .illegalArgument("\(type.rawValue) value passed as String") }

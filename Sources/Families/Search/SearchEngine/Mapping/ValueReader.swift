@@ -2,19 +2,19 @@ import DateTime
 import EngineAPI
 import Geo
 
-/// A value of a field as it is indexed.
+/// A field value in the form in which it is indexed.
 enum FieldValue {
-  /// Words are made of it.
+  /// Text to be analyzed into tokens.
   case text(String)
-  /// A term by itself.
+  /// A single term, indexed verbatim.
   case term([UInt8])
-  /// As ``Field/stored(_:)`` has it.
+  /// A number encoded by ``Field/stored(_:)``.
   case number(Int64)
   case range(Int64, Int64)
   case termRange([UInt8], [UInt8])
   case completion(Completion)
   case vector([Float])
-  /// Nothing but that there is one.
+  /// Records only that the field has a value.
   case present
 
   struct Completion {
@@ -24,9 +24,9 @@ enum FieldValue {
   }
 }
 
-/// Makes values of fields of what stands in a document or in a query.
+/// Converts the JSON in a document or a query to field values.
 enum ValueReader {
-  /// - Throws: if the field can't hold it; type and reason name the cause.
+  /// - Throws: if the value is invalid for the field.
   static func value(of json: JSON, for field: Field) throws(SearchFault) -> FieldValue {
     switch field.type {
     case .text, .matchOnlyText, .searchAsYouType, .tokenCount:
@@ -117,7 +117,7 @@ enum ValueReader {
       : .illegalArgument("Value [\(text)] is out of range for an \(field.type.rawValue)")
   }
 
-  /// - Parameter now: nil where dates are not reckoned.
+  /// - Parameter now: the current time; nil to disallow date math.
   static func date(
     _ json: JSON, _ field: Field, format: DateFormat? = nil, in zone: TimeZone = .utc,
     roundsUp: Bool,
@@ -149,7 +149,7 @@ enum ValueReader {
 
   // Ranges.
 
-  /// `{"gte": 1, "lt": 5}` as the first and the last value in it.
+  /// Converts a range such as `{"gte": 1, "lt": 5}` to its inclusive bounds.
   static func range(of json: JSON, for field: Field, now: Int64? = nil) throws(SearchFault)
     -> FieldValue
   {

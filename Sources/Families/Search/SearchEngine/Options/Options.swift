@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Reads the options of a JSON object or of a URL, and refuses those that nothing read.
+/// Reads the options of a JSON object or a URL, and rejects any that are left unread.
 ///
 ///     try Options.read(json, of: .query("prefix")) { (options) throws(SearchFault) in
 ///       (try options.requiredText("value"), try options.flag("case_insensitive") ?? false)
@@ -20,11 +20,10 @@ final class Options {
 
   @TaskLocal private static var isStoredDefinition = false
 
-  /// Whether the definition that is being read was accepted earlier, so that it must not be
-  /// refused now.
+  /// Whether the definition being read was accepted earlier, and so must not be rejected now.
   static var isLenient: Bool { isStoredDefinition }
 
-  /// Only for a reader whose scope is a whole request. Other code uses ``read(_:of:_:)``.
+  /// Creates the options of a whole request's URL. Other code uses ``read(_:of:_:)``.
   init(url parameters: RequestParameters, path: [String]) {
     owner = .url(path: path)
     members = parameters.values.sorted { $0.key < $1.key }.map { .init($0.key, .string($0.value)) }
@@ -38,8 +37,8 @@ final class Options {
   }
 
   /// - Parameters:
-  ///   - json: an object; nil and `null` stand for an empty one.
-  ///   - body: reads the options. It must not write, since the check comes after it.
+  ///   - json: an object; nil and `null` are treated as an empty one.
+  ///   - body: reads the options. It must not write, because unknown keys are detected afterward.
   static func read<Value>(
     _ json: JSON?, of owner: Owner, _ body: (Options) throws(SearchFault) -> Value
   ) throws(SearchFault) -> Value {
@@ -54,7 +53,7 @@ final class Options {
   }
 
   /// Runs code that reads a stored definition (a mapping, an analyzer, a pipeline, a percolator
-  /// query). An earlier release may have accepted options that are now refused. Inside `body`,
+  /// query). An earlier release may have accepted options that are now rejected. Inside `body`,
   /// such options and values of the wrong type are skipped, as they were then.
   static func readingStored<Value>(_ body: () throws(SearchFault) -> Value) throws(SearchFault)
     -> Value
@@ -69,14 +68,14 @@ final class Options {
     if !isLenient { throw fault() }
   }
 
-  /// Refuses the keys that have not been read so far.
+  /// Rejects the keys that have not been read so far.
   func refuseUnread() throws(SearchFault) {
     guard isConsumed.contains(false), !Self.isLenient else { return }
     if let fault = owner.unknown(unread, known: knownNames) { throw fault }
   }
 
-  /// The error for an unread key that resembles an absent one. It explains more than the error that
-  /// the absent key causes.
+  /// The error for an unread key that looks like a misspelling of an absent one. It is more helpful
+  /// than the error about the absent key.
   private func misspelling() -> SearchFault? {
     guard !Self.isLenient, case .object = owner else { return nil }
     let absent = knownNames.filter { !has($0) }
@@ -109,7 +108,7 @@ final class Options {
     if let value = nullable(name), value != .null { value } else { nil }
   }
 
-  /// Consumes the keys that are left, where the user chooses their names (fields, aggregations).
+  /// Consumes the remaining keys, for objects with user-chosen names (fields, aggregations).
   func rest(where isTaken: (JSON.Member) -> Bool = { _ in true }) -> [JSON.Member] {
     members.indices.compactMap { index in
       guard !isConsumed[index], isTaken(members[index]) else { return nil }
@@ -118,7 +117,7 @@ final class Options {
     }
   }
 
-  /// A value of a type of the caller's.
+  /// Reads a value with a custom conversion.
   /// - Parameter convert: returns nil for a malformed value.
   func value<Value>(_ name: String, _ kind: Kind, _ convert: (JSON) -> Value?) throws(SearchFault)
     -> Value?
@@ -146,7 +145,7 @@ final class Options {
     }
   }
 
-  /// Refuses options that Elasticsearch has and Loupe does not, with status 501.
+  /// Rejects options that Elasticsearch supports and Loupe does not, with status 501.
   func unsupported(_ names: String...) throws(SearchFault) {
     for name in names where json(name) != nil {
       try Self.reject(.unsupported("[\(name)] in \(owner.description)"))

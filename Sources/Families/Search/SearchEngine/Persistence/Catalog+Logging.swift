@@ -1,8 +1,8 @@
 import EngineAPI
 import Storage
 
-/// The indices in a ``SnapshotLog``, Elasticsearch's translog: records and chunks are lists of
-/// ``SearchChange``.
+/// Persists the indices in a ``SnapshotLog``, the equivalent of Elasticsearch's translog. Log
+/// records and snapshot chunks are lists of ``SearchChange``.
 extension Catalog: LoggedStore {
   static let format = CheckpointFormat(name: "snapshot", magic: "LOUPESE1")
 

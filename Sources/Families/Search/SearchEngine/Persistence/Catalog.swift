@@ -1,24 +1,24 @@
 import EngineAPI
 import Storage
 
-/// All that the family keeps: indices, and what they share.
+/// The engine's persistent state: its indices and their shared metadata.
 final class Catalog {
   private(set) var indices: [String: SearchIndex] = [:]
   /// Templates, scripts, pipelines and settings, by kind and name.
   private(set) var entries: [String: [String: JSON]] = [:]
-  /// While the log is read, what of it is still to be indexed.
+  /// During recovery, the documents read from the log that have not been indexed yet.
   private(set) var opening: OpeningDocuments?
-  /// Documents in the newest ``SegmentFile``, with those that are gone since.
+  /// The number of documents in the newest ``SegmentFile``, including those deleted since.
   private var savedCount = 0
-  /// Of all indices that the disk tells of, also of those that are deleted: no other index may have
-  /// one of them, or it would be taken for the old one.
+  /// The UUIDs of all indices recorded on disk, including deleted ones. A new index that reused one
+  /// would be mistaken for the old index.
   private(set) var takenUUIDs: Set<String> = []
 
   private(set) var aliasTable = AliasTable()
-  /// For the kinds `template` and `index_template`.
+  /// The pattern lookup tables for the kinds `template` and `index_template`.
   private var templateTables: [String: TemplateTable] = [:]
   let activity = IndexActivity()
-  /// When changes become visible to a request that looks, and when they do without one.
+  /// The schedules for refreshes that a request triggers, and for background refreshes.
   private var askedRefreshes = RefreshSchedule()
   private var unaskedRefreshes = RefreshSchedule()
 
@@ -33,7 +33,7 @@ final class Catalog {
     return work()
   }
 
-  /// Reads what is on the disk.
+  /// Recovers the catalog from disk.
   static func open(on disk: any Disk, now: Int64, _ budget: StatementBudget) throws(StorageError)
     -> (Catalog, SnapshotLog)
   {
@@ -52,7 +52,7 @@ final class Catalog {
     return (catalog, log)
   }
 
-  /// Makes a change, as a request does it and as the log tells of it.
+  /// Applies a change, either from a request or during log replay.
   func apply(_ change: SearchChange, now: Int64, _ budget: StatementBudget? = nil)
     throws(SearchFault)
   {
@@ -131,7 +131,7 @@ final class Catalog {
     index.aliases = aliases
   }
 
-  /// The templates of a kind that may match some index names or patterns; others cannot.
+  /// The templates of a kind that may match the given index names or patterns.
   func templates(_ kind: String, near patterns: [String]) -> [String: JSON] {
     var found: [String: JSON] = [:]
     for name in patterns.flatMap({ templateTables[kind]?.candidates(for: $0) ?? [] }) {
@@ -144,19 +144,19 @@ final class Catalog {
     entries["setting"]?["transient." + name] ?? entries["setting"]?["persistent." + name]
   }
 
-  /// Whether policies are followed, which `_ilm/stop` ends.
+  /// Whether lifecycle policies run. `_ilm/stop` turns them off.
   var runsLifecycles: Bool { entries["lifecycle_mode"]?["stopped"] == nil }
 
   private var sorted: [SearchIndex] { indices.sorted { $0.key < $1.key }.map(\.value) }
 
-  /// Writes a ``SegmentFile`` if opening would take long without one, or would find documents that
-  /// are not found now.
-  /// - Parameter least: fewer documents are indexed in no time.
+  /// Writes a ``SegmentFile`` if reopening would otherwise be slow, or would change which documents
+  /// match.
+  /// - Parameter threshold: the document count below which reindexing is considered fast enough.
   func saveSegments(on disk: any Disk, least: Int = 20_000) throws(StorageError) {
     let indices = sorted
     let count = indices.reduce(0) { $0 + $1.readers.reduce(0) { $0 + $1.segment.count } }
     let newCount = indices.reduce(0) { $0 + $1.unsavedCount }
-    // Most that the file tells may be of indices and documents that are gone.
+    // The file is outdated if most of its documents have since been deleted.
     let isOutdated = savedCount > max(2 * count, least)
     guard
       newCount >= max(count / 4, least) || isOutdated
@@ -167,8 +167,8 @@ final class Catalog {
     savedCount = count
   }
 
-  /// Makes found whatever is due.
-  /// - Parameter isAsked: whether somebody is about to look.
+  /// Refreshes the indices that are due.
+  /// - Parameter isOnDemand: whether a request is about to read, as opposed to a background poll.
   /// - Returns: the names of the refreshed indices.
   @discardableResult
   func refreshDue(now: Int64, isAsked: Bool, _ budget: StatementBudget) -> [String] {
@@ -178,7 +178,7 @@ final class Catalog {
     return due
   }
 
-  /// When the next index is refreshed without a request.
+  /// The time of the next background refresh.
   var unaskedRefreshMilliseconds: Int64? {
     updateSchedules()
     return unaskedRefreshes.firstMilliseconds
@@ -193,12 +193,12 @@ final class Catalog {
     }
   }
 
-  /// Makes all changes found, as opening does.
+  /// Refreshes all indices, as opening the database does.
   func refresh(now: Int64, _ budget: StatementBudget) {
     for (_, index) in indices.sorted(by: { $0.key < $1.key }) { index.refresh(now: now, budget) }
   }
 
-  /// Everything as changes that bring it back.
+  /// Enumerates the whole catalog as changes that recreate it.
   func forEachChange<Failure: Error>(_ body: (SearchChange) throws(Failure) -> Void) throws(Failure)
   {
     for (kind, values) in entries.sorted(by: { $0.key < $1.key }) {
@@ -207,7 +207,7 @@ final class Catalog {
       }
     }
     for (name, index) in indices.sorted(by: { $0.key < $1.key }) {
-      // Numbers of changes go on where they were, also behind documents that are gone.
+      // Save the next sequence number, because the highest one may belong to a deleted document.
       var description = index.description
       description.set("next", .int(index.nextSequenceNumber))
       try body(.index(name, description))

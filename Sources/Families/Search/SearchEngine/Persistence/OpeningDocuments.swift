@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Documents that opening has read and that no search finds yet.
+/// The documents that recovery has read from the log but not yet made searchable.
 ///
-///     log ─► documents ─┬─ known to the ``SegmentFile`` ─► its segments
-///                       └─ others ─► indexed from their sources, by the mapping of their time
+///     log ─► documents ─┬─ in the ``SegmentFile`` ─► its segments
+///                       └─ others ─► reindexed from source, under their original mapping
 final class OpeningDocuments {
-  /// Documents that came one after the other into one index, under one mapping.
+  /// Consecutive documents of one index that share a mapping.
   private struct Run {
     let index: SearchIndex
     let mapping: Mapping
@@ -15,7 +15,7 @@ final class OpeningDocuments {
 
   let now: Int64
   private var runs: [Run] = []
-  /// Which run takes the next document of an index.
+  /// For each index, the run that its next document is appended to.
   private var openRuns: [String: Int] = [:]
 
   init(now: Int64) { self.now = now }
@@ -29,11 +29,11 @@ final class OpeningDocuments {
         index: index, mapping: index.mapping, analysis: index.analysis, documents: [document]))
   }
 
-  /// An index has changed in something else than its documents.
+  /// Ends an index's current run, because its metadata has changed.
   func endRun(of name: String) { openRuns[name] = nil }
 
-  /// Makes all documents found that are still there.
-  /// - Returns: the UUIDs of the indices that the ``SegmentFile`` tells of.
+  /// Makes all documents that still exist searchable.
+  /// - Returns: the UUIDs of the indices in the ``SegmentFile``.
   func finish(_ indices: [SearchIndex], on disk: any Disk, _ budget: StatementBudget)
     throws(SearchFault) -> Set<String>
   {
@@ -63,7 +63,8 @@ final class OpeningDocuments {
     return uuids
   }
 
-  /// Segments with the documents that they speak of, as far as these are there.
+  /// Builds segments from the file's entries, linking each to those of its documents that still
+  /// exist.
   private static func segments(_ entries: [SegmentFile.Entry], _ documents: [StoredDocument])
     -> [Segment]
   {
@@ -73,7 +74,7 @@ final class OpeningDocuments {
     return entries.map { entry in
       var stored = [StoredDocument?](repeating: nil, count: entry.head.count)
       for wanted in entry.head.documents {
-        // Most follow each other here as there.
+        // The documents are usually in the same order, so search only on a mismatch.
         if next >= numbers.count || numbers[next] != wanted.sequenceNumber {
           next = numbers.lowerBound(wanted.sequenceNumber)
         }

@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// One change as the log and the snapshot hold it.
+/// One change, as stored in the log and the snapshot.
 ///
-///     1  index       name, description (JSON)      made, or changed in all but its documents
+///     1  index       name, description (JSON)      index created, or its metadata changed
 ///     2  deleted     name
 ///     3  document    index, id, routing, version, sequence number, source
 ///     4  removed     index, id, version, sequence number
 ///     5  entry       kind, name, value (JSON)      templates, scripts, pipelines, settings
-///     6  fields      index, mapping (JSON)         added to the mapping by a document
+///     6  fields      index, mapping (JSON)         added by dynamic mapping
 ///
-/// Each begins with its number; texts and lists have their length before them.
+/// Each change begins with its type number. Strings and lists are length-prefixed.
 enum SearchChange {
   case index(String, JSON)
   case deleted(String)
@@ -17,11 +17,11 @@ enum SearchChange {
     index: String, id: String, routing: String?, version: Int64, sequenceNumber: Int64,
     source: [UInt8])
   case removed(index: String, id: String, version: Int64, sequenceNumber: Int64)
-  /// A value of null takes it away.
+  /// Sets a catalog entry. A null value deletes it.
   case entry(kind: String, name: String, JSON)
   case fields(index: String, JSON)
 
-  /// What ``append(to:)`` adds, about.
+  /// An estimate of the number of bytes that ``append(to:)`` writes.
   var expectedSizeBytes: Int {
     guard case .document(let index, let id, _, _, _, let source) = self else { return 64 }
     return 24 + index.utf8.count + id.utf8.count + source.count
@@ -100,7 +100,7 @@ enum SearchChange {
     }
   }
 
-  /// What it did, in a few words.
+  /// A short description of the change.
   var words: String {
     switch self {
     case .index(let name, _), .fields(let name, _): "index \(name)"

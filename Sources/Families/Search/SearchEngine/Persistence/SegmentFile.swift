@@ -1,19 +1,18 @@
 import EngineAPI
 import Storage
 
-/// Segments on the disk, so that opening need not index all documents anew.
+/// An on-disk cache of segments, so that recovery need not reindex all documents.
 ///
-/// The log and its snapshot have the documents, and only they count. This file says how documents
-/// are found, in chunks of three kinds: 1, the index by its uuid; 2, heads of its segments; 3,
-/// their fields. Whatever it says of a document that is not there any more in that version is left
-/// out, and what it does not know is indexed from its source. So a file that is old, damaged or
-/// missing costs time and nothing else.
+/// The log and its snapshot are the source of truth for documents. This file holds their index
+/// structures in three kinds of chunk: (1) an index's UUID, (2) its segment headers, and (3) their
+/// fields. Entries for deleted or replaced documents are ignored, and documents that are not in the
+/// file are indexed from source. A stale, damaged or missing file therefore only costs time.
 enum SegmentFile {
   /// The version changes whenever a release analyzes text differently, so that documents are
   /// indexed again with the terms that its queries look for.
   static let format = CheckpointFormat(name: "segments", magic: "LOUPESS4")
 
-  /// Segments of an index, and the documents that they need.
+  /// One saved segment: its header and its fields.
   struct Entry {
     var head: SegmentHead
     var fields: [String: FieldIndex] = [:]
@@ -35,8 +34,9 @@ enum SegmentFile {
     try format.remove(before: number, on: disk)
   }
 
-  /// The segments of some indices, by uuid; none of an index that the file does not tell all of.
-  /// - Returns: with the UUIDs of all indices that the file names, whether they are there or not.
+  /// Reads the segments of the given indices, keyed by UUID. An index whose data is incomplete gets
+  /// none.
+  /// - Returns: also the UUIDs of all indices in the file, whether or not they still exist.
   static func read(for indices: [SearchIndex], on disk: any Disk) -> (
     entries: [String: [Entry]], uuids: Set<String>
   ) {
@@ -75,7 +75,7 @@ enum SegmentFile {
         let head = try SegmentHead(&reader)
         if let index { entries[index.uuid, default: []].append(Entry(head: head)) }
       case 3:
-        // Fields of an index that is gone have no mapping to be read by.
+        // Skip the fields of a deleted index, which has no mapping to decode them with.
         guard let index else { return }
         let place = (entries[index.uuid]?.count ?? 0) - 1
         guard place >= 0, let head = entries[index.uuid]?[place].head else {

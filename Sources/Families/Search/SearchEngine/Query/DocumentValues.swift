@@ -2,9 +2,9 @@ import DateTime
 import EngineAPI
 import Geo
 
-/// The values of a document's fields as requests and scripts see them.
+/// A document's doc values, in the form that requests and scripts use.
 enum DocumentValues {
-  /// `doc['price'].value`
+  /// The script variables for expressions such as `doc['price'].value`.
   static func variables(_ segment: Segment, _ document: UInt32, _ mapping: Mapping) -> [String:
     ScriptValue]
   {
@@ -42,7 +42,7 @@ enum DocumentValues {
     return ["doc": .map(map)]
   }
 
-  /// - Parameter format: of dates; nil for the field's own.
+  /// - Parameter format: the date format; nil for the field's format.
   static func values(
     _ name: String, _ segment: Segment, _ document: UInt32, format: DateFormat? = nil
   ) -> [JSON] {

@@ -6,7 +6,7 @@ import EngineAPI
 /// as Lucene applies it.
 indirect enum IntervalSource {
   case terms(TermGroup)
-  /// Starts so many positions earlier, where analysis removed stop words.
+  /// An interval extended by `before` leading positions, where analysis removed stop words.
   case extended(IntervalSource, before: Int)
   case any([IntervalSource])
   case all([IntervalSource], isOrdered: Bool)
@@ -14,11 +14,11 @@ indirect enum IntervalSource {
   case related(IntervalSource, Relation, IntervalSource)
   case tested(IntervalSource, (Interval) -> Bool)
 
-  /// From the first position through the last.
+  /// An inclusive range of positions.
   struct Interval {
     var start: Int
     var end: Int
-    /// The positions between its direct parts.
+    /// The number of positions between the interval's direct parts.
     var gapCount = 0
 
     var width: Int { end - start + 1 }
@@ -49,7 +49,7 @@ indirect enum IntervalSource {
     }
   }
 
-  /// - Parameter includesExcluded: also those of negated filters.
+  /// - Parameter includesExcluded: whether to include the terms of negated filters.
   func groups(includesExcluded: Bool) -> [TermGroup] {
     let parts: [IntervalSource]
     switch self {
@@ -74,8 +74,8 @@ indirect enum IntervalSource {
     }
   }
 
-  /// Rules that together match the same, with `any_of` moved to the outside. A filter is applied to
-  /// each, since a shorter alternative would otherwise hide a longer one that passes the filter.
+  /// Equivalent alternative rules, with `any_of` hoisted to the top. A filter is applied to each,
+  /// since a shorter alternative would otherwise hide a longer one that passes the filter.
   func alternatives() throws(SearchFault) -> [IntervalSource] {
     switch self {
     case .any(let parts) where parts.contains { $0.widthMin > 1 }:
@@ -106,7 +106,7 @@ indirect enum IntervalSource {
     case .all(let parts, isOrdered: true):
       return Self.ordered(parts.map { $0.intervals(positions) })
     case .all(let parts, isOrdered: false):
-      // A term that is repeated needs that many occurrences.
+      // A repeated term must occur that many times.
       return Self.unordered(
         Self.repeats(parts, onlyAdjacent: false).map { ($0.intervals(positions), $1) })
     case .limited(let inner, let most):

@@ -1,6 +1,6 @@
-/// Lengths of fields in a byte: exact up to 40, then to four binary digits.
+/// Encodes a field length in one byte: exact up to 40, and with four significant bits above that.
 ///
-/// **Source:** Lucene's SmallFloat, so that scores are the same.
+/// **Source:** Lucene's SmallFloat, so that scores match Lucene's.
 enum LengthNorm {
   static func byte(_ length: UInt32) -> UInt8 {
     length < 24 ? UInt8(length) : 24 + packed(length - 24)

@@ -12,7 +12,7 @@ struct LengthWeights {
   let b: Float
   /// With the `boolean` similarity, the score of a match is its boost.
   let isBoolean: Bool
-  /// Indexed by the byte of a length; a single value where lengths do not count.
+  /// The length normalization for each encoded length; a single value if length is ignored.
   let values: [Float]
   let averageLength: Float
   let countsFrequency: Bool
@@ -49,7 +49,7 @@ struct LengthWeights {
     countsFrequency ? Float(terms.frequency(of: posting)) : 1
   }
 
-  /// How much a frequency counts, from 0 to 1.
+  /// BM25's term frequency saturation, from 0 to 1.
   func saturation(_ frequency: Float, _ norms: [UInt8], _ document: UInt32) -> Float {
     let norm = values.count == 1 || norms.isEmpty ? values[0] : values[Int(norms[Int(document)])]
     return frequency / (frequency + norm)

@@ -1,45 +1,44 @@
-/// Finds words that differ from another one in a few characters; two that change places count as
-/// one change.
+/// Finds terms within a small edit distance of a word. A transposition counts as one edit.
 ///
-/// The automaton is in many states at once, a bit each: so much of the word is read, with so many
-/// changes. It is walked over a sorted list of terms. Those that begin alike share the states of
-/// their beginnings, and where no state is left all that begin so are leapt over.
+/// The automaton is a bit-parallel NFA, with one bit per state: a prefix of the word and a number
+/// of edits. It runs over a sorted term dictionary. Terms with a common prefix share that prefix's
+/// states, and all terms with a prefix that leaves no active state are skipped.
 ///
-///     word: fox      f ─ o ─ x        bits of "so many changes at most", after reading "fx":
+///     word: fox      f ─ o ─ x        active states by maximum edits, after reading "fx":
 ///                                     0: none     1: after "fo", after "fox"
 ///
 /// **Source:** Wu, Manber, "Fast Text Searching Allowing Errors"; Schulz, Mihov, "Fast String
-/// Correction with Levenshtein-Automata", for walking it over a dictionary.
+/// Correction with Levenshtein-Automata", for the dictionary traversal.
 struct LevenshteinAutomaton {
   typealias Bits = UInt128
 
-  /// Longer words are found as they are.
+  /// The maximum word length for fuzzy matching. Longer words must match exactly.
   static let lengthMax = 126
 
-  /// After the characters read so far. In `reached[e]` a bit says that so much of the word can be
-  /// read with `e` changes at most; in `swapping[e]` that a character is still to come which has
-  /// changed places with the last one.
+  /// The active states. A bit in `reached[e]` marks a prefix of the word that matches the input
+  /// with at most `e` edits. A bit in `swapping[e]` marks a transposition that awaits its second
+  /// character.
   private struct State {
     var reached: (Bits, Bits, Bits)
     var swapping: (Bits, Bits) = (0, 0)
-    /// Where in the term's bytes the last character ends.
+    /// The byte offset in the term after the last character read.
     var end = 0
   }
 
-  /// Characters of the word.
+  /// The length of the word in characters.
   let count: Int
   private let word: [UInt8]
   private let distanceMax: Int
   private let beginning: [UInt8]
-  /// Where in the word each character stands.
+  /// For each character, a bit mask of its positions in the word.
   private var places: [Unicode.Scalar: Bits] = [:]
   private var asciiPlaces = [Bits](repeating: 0, count: 128)
   private let mask: Bits
   private let allowsSwaps: Bool
 
   /// - Parameters:
-  ///   - distance: how many changes there may be, from 0 to 2.
-  ///   - prefixLength: how many characters at the beginning must be the same.
+  ///   - distance: the maximum number of edits, from 0 to 2.
+  ///   - prefixLength: the number of leading characters that must match exactly.
   init(_ word: [UInt8], within distance: Int, prefixLength: Int = 0, allowsSwaps: Bool = true) {
     self.allowsSwaps = allowsSwaps
     let scalars = Array(String(decoding: word, as: UTF8.self).unicodeScalars)
@@ -54,17 +53,17 @@ struct LevenshteinAutomaton {
     }
   }
 
-  /// Characters of the word may be left out from the start on.
+  /// The initial state, which allows for deleting leading characters of the word.
   private var start: State { State(reached: (1, 3 & mask, 7 & mask)) }
 
   private func next(_ state: State, _ character: Bits, end: Int) -> State {
     let (a, b, c) = state.reached
     let none = (a & character) << 1
-    // Read, put in, changed, left out, changed places.
+    // The transitions: match, insertion, substitution, deletion and transposition.
     let one =
       ((b & character) << 1 | a | a << 1 | none << 1 | (state.swapping.0 & character) << 2) & mask
     let later = allowsSwaps ? character >> 1 : 0
-    // Most words may have one mistake only.
+    // Fast path: most words allow only one edit.
     if distanceMax < 2 {
       return State(reached: (none & mask, one, 0), swapping: (a & later, 0), end: end)
     }
@@ -81,7 +80,7 @@ struct LevenshteinAutomaton {
     }
   }
 
-  /// The changes that make the word of what has been read; nil if there are too many.
+  /// The edit distance between the word and the input so far; nil if it exceeds the maximum.
   private func distance(_ state: State) -> Int? {
     let last: Bits = 1 << Bits(min(count, Self.lengthMax))
     if state.reached.0 & last != 0 { return 0 }
@@ -99,7 +98,7 @@ struct LevenshteinAutomaton {
     return next(state, scalar.flatMap { places[$0] } ?? 0, end: state.end + length)
   }
 
-  /// - Returns: nil if there are more changes than allowed.
+  /// - Returns: nil if the edit distance exceeds the maximum.
   func distance(to term: [UInt8]) -> Int? {
     if distanceMax == 0 { return term == word ? 0 : nil }
     guard term.starts(with: beginning) else { return nil }
@@ -108,7 +107,7 @@ struct LevenshteinAutomaton {
     return state.end == term.count ? distance(state) : nil
   }
 
-  /// The terms that are near enough, in order, with how many changes they have.
+  /// The terms within the maximum edit distance, in dictionary order, with their distances.
   func terms(in terms: TermIndex) -> [(term: Int, distance: Int)] {
     if distanceMax == 0 { return terms.find(word).map { [($0, 0)] } ?? [] }
     var found: [(term: Int, distance: Int)] = []
@@ -130,7 +129,7 @@ struct LevenshteinAutomaton {
       }
       guard term < range.upperBound else { break }
       let shared = Self.sharedCount(bytes, terms[term])
-      // Two terms that share a part of a character share what stands before it.
+      // Reuse the states of the shared prefix, up to its last complete character.
       while states.count > 1, states[states.count - 1].end > shared { states.removeLast() }
     }
     return found

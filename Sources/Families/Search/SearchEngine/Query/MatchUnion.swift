@@ -1,8 +1,8 @@
-/// Puts together what several queries find, a window of documents at a time.
+/// Computes the union of several queries' matches, one window of documents at a time.
 ///
 ///     part 1    3 ──── 7 ──────────── 9001 │ …
-///     part 2    ────── 7 ── 12 ───────     │ …        sums and counts of 8,192 documents fit into
-///     window    3      7    12        9001 │          the nearest cache
+///     part 2    ────── 7 ── 12 ───────     │ …        the sums and counts of 8,192 documents
+///     window    3      7    12        9001 │          fit in the CPU cache
 ///
 /// **Source:** the windows of Lucene's BooleanScorer.
 struct MatchUnion {
@@ -12,7 +12,7 @@ struct MatchUnion {
   private let parts: [Matches]
   private let minimum: Int
   private let mode: Matches.Union
-  /// Where nobody has a score, documents are all that counts.
+  /// Whether any part has scores. If none does, only the documents are collected.
   private let hasScores: Bool
   private var cursors: [Int]
   private var found = [UInt64](repeating: 0, count: size / 64)
@@ -55,11 +55,11 @@ struct MatchUnion {
     }.min()
   }
 
-  /// Takes up what a part has in a window.
+  /// Accumulates one part's matches in the window that starts at `base`.
   private mutating func add(_ index: Int, _ base: UInt32) {
     let part = parts[index]
     let start = cursors[index]
-    // The last window may end with the last number that there is.
+    // Use an inclusive bound, because the last window may end at `UInt32.max`.
     let last = base + UInt32(Self.size - 1)
     var place = start
     part.documents.withUnsafeBufferPointer { documents in
@@ -93,7 +93,7 @@ struct MatchUnion {
     cursors[index] = place
   }
 
-  /// Hands on what is in the window, and empties it.
+  /// Appends the window's matches to the output, and clears the window.
   private mutating func take(
     _ base: UInt32, _ documents: UnsafeMutableBufferPointer<UInt32>,
     _ scores: UnsafeMutableBufferPointer<Float>, _ count: inout Int
@@ -123,7 +123,7 @@ struct MatchUnion {
     }
   }
 
-  /// The same where all are wanted with the sums of their scores, as most are.
+  /// Fast path for the common case: every match is emitted with the sum of its scores.
   private mutating func takeSums(
     _ base: UInt32, _ documents: UnsafeMutableBufferPointer<UInt32>,
     _ scores: UnsafeMutableBufferPointer<Float>, _ count: inout Int
@@ -150,7 +150,7 @@ struct MatchUnion {
 
   private func score(_ local: Int) -> Float {
     guard case .best(let share) = mode else { return sums[local] }
-    // The sum of very large scores is no number any more.
+    // A sum of very large scores can be infinite, and multiplying it by 0 would give NaN.
     return share == 0 ? bests[local] : bests[local] + share * (sums[local] - bests[local])
   }
 }

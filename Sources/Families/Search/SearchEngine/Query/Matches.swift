@@ -1,7 +1,7 @@
-/// Documents of a segment that a query finds, in their order, with their scores.
+/// The documents of a segment that match a query, in ascending order, with their scores.
 struct Matches {
   private(set) var documents: [UInt32]
-  /// Empty where all have the same one.
+  /// The score of each document; empty if all have `constantScore`.
   private(set) var scores: [Float]
   private(set) var sameScore: Float
 
@@ -15,12 +15,12 @@ struct Matches {
 
   var count: Int { documents.count }
 
-  /// Nil for no documents.
+  /// The highest score; nil if there are no documents.
   var maximumScore: Float? { scores.isEmpty ? (count > 0 ? sameScore : nil) : scores.max() }
 
   func score(at place: Int) -> Float { scores.isEmpty ? sameScore : scores[place] }
 
-  /// The score of a document; nil if it is not found.
+  /// The score of a document; nil if it does not match.
   func score(of document: UInt32) -> Float? {
     let place = documents.lowerBound(document)
     return place < documents.count && documents[place] == document ? score(at: place) : nil
@@ -39,13 +39,13 @@ struct Matches {
     return result
   }
 
-  /// What both find; scores are added where they count.
+  /// The documents in both sets. With `addsScores`, their scores are summed.
   func intersection(_ other: Matches, addsScores: Bool) -> Matches {
     let (small, large) = count <= other.count ? (self, other) : (other, self)
     var result = Matches()
     let hasScores = !scores.isEmpty || addsScores && !other.scores.isEmpty
     var place = 0
-    // Few against many are looked up, others are walked through side by side.
+    // Use binary search if the sizes are very different, and a linear merge otherwise.
     let leaps = large.count / 16 > small.count
     for (index, document) in small.documents.enumerated() {
       if leaps {
@@ -75,14 +75,14 @@ struct Matches {
     }
   }
 
-  /// How scores of several queries become one.
+  /// How the scores of several queries are combined.
   enum Union {
     case sum
-    /// The best one, and a share of the others.
+    /// The best score plus a fraction of the others (the tie breaker).
     case best(others: Float)
   }
 
-  /// What at least so many of them find.
+  /// The documents that match at least `minimum` of the parts.
   static func union(
     _ parts: [Matches], atLeast minimum: Int = 1, _ mode: Union = .sum, documentCount: Int
   ) -> Matches {

@@ -3,7 +3,7 @@ import EngineAPI
 /// How many optional clauses must match: `2`, `-1`, `75%`, `3<90%`.
 struct MinimumMatch {
   private struct Rule {
-    /// The rule applies to more clauses than this.
+    /// The rule applies if the number of clauses exceeds this.
     var above: Int
     var number: Int
     var isPercentage: Bool

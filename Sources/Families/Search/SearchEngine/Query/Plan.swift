@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A query as it is run over the segments of one index: fields, terms and weights are known.
+/// A compiled query for the segments of one index, with its fields, terms and weights resolved.
 indirect enum Plan {
   case all(score: Float)
   case nothing
@@ -8,16 +8,16 @@ indirect enum Plan {
   case phrase(ScoredPhrase)
   /// Any other query that computes its scores from postings: synonyms, spans and intervals.
   case leaf(description: String, (SegmentReader) throws(SearchFault) -> Matches)
-  /// Documents that something is true of, all with the same score.
+  /// The documents that satisfy a predicate, all with the same score.
   case filter(score: Float, (SegmentReader) throws(SearchFault) -> [UInt32])
   case bool(BooleanPlan)
   case best([Plan], others: Float)
   case constant(Plan, score: Float)
   case boosting(Plan, negative: Plan, factor: Float)
-  /// Changes the score of what a query finds.
+  /// Recomputes the scores of a query's matches.
   case scored(Plan, (SegmentReader, UInt32, Float) throws(SearchFault) -> Float, least: Float?)
   case nested(path: String, Plan, NestedScore, factor: Float)
-  /// What has been found already, by the numbers of segments.
+  /// Precomputed matches, keyed by segment number.
   case known([Int: Matches])
 
   struct BooleanPlan {
@@ -28,7 +28,7 @@ indirect enum Plan {
     var minimum = 0
   }
 
-  /// What the scores of objects are for the document that they are in.
+  /// How the scores of nested objects combine into their parent's score (`score_mode`).
   enum NestedScore: String, CaseIterable {
     case average = "avg"
     case sum, min, max, none
@@ -40,16 +40,16 @@ indirect enum Plan {
   }
 }
 
-/// A term with what it adds to a score.
+/// A term with its scoring parameters.
 struct ScoredTerm {
   var field: String
   var bytes: [UInt8]
-  /// Boost times rarity.
+  /// The boost times the inverse document frequency.
   var weight: Float
-  /// What a frequency is weighed against, for each length of a field.
+  /// The length normalization of the term's field.
   var norms: LengthWeights
 
-  /// What it adds to the score of each document that has it.
+  /// The term's score for each posting in a range.
   func scores(of postings: Range<Int>, in field: FieldIndex) -> [Float] {
     let (terms, lengths) = (field.terms, norms.lengths(of: field))
     guard norms.values.count > 1, norms.countsFrequency, !lengths.isEmpty, terms.hasPositions else {

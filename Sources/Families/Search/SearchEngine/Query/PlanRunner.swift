@@ -2,14 +2,14 @@ import EngineAPI
 
 /// Runs a plan over one segment.
 ///
-/// Each part gives all that it finds, and parts are put together: runs of plain numbers are faster
-/// here than asking document by document.
+/// Each clause produces all of its matches, which are then combined. Here, loops over plain arrays
+/// are faster than document-at-a-time iteration.
 struct PlanRunner {
   let reader: SegmentReader
   let budget: StatementBudget
-  /// Whoever counts documents only is not to wait for scores.
+  /// False if the caller only counts matches, so that scoring can be skipped.
   var needsScores = true
-  /// The path of the objects that are looked into; nil for documents as a whole.
+  /// The nested path being searched; nil for root documents.
   var scope: String?
 
   private var segment: Segment { reader.segment }
@@ -25,7 +25,7 @@ struct PlanRunner {
     try unscored.run(plan).score(of: document) != nil
   }
 
-  /// Documents as a whole that are still there.
+  /// The live root documents that match a plan.
   func roots(_ plan: Plan) throws(SearchFault) -> Matches {
     if case .all(let score) = plan {
       try Self.poll(budget)
@@ -80,8 +80,8 @@ struct PlanRunner {
     }
   }
 
-  /// No function is asked of what can't be found: of deleted documents, and of objects beside those
-  /// that are looked into, which have other fields.
+  /// Keeps only the live documents in the current scope. Score functions must not run on deleted
+  /// documents, or on objects of other paths, which have different fields.
   private func inScope(_ matches: Matches) -> Matches {
     if reader.isWhole, segment.nested.isEmpty { return matches }
     return matches.filter { reader.live[$0] && segment.nested[$0]?.path == scope }
@@ -144,8 +144,8 @@ struct PlanRunner {
     return result
   }
 
-  /// What the objects that were found are in: documents as a whole, or objects around them where
-  /// these are looked into.
+  /// Joins matching nested objects to their parents in the current scope: root documents or
+  /// enclosing nested objects.
   private func nested(
     _ path: String, _ found: Matches, _ mode: Plan.NestedScore, _ factor: Float
   ) -> Matches {

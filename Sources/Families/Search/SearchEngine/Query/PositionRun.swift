@@ -1,18 +1,19 @@
 import EngineAPI
 
-/// Documents that have something, and where it stands in each of them.
+/// The documents that contain a term or a partial phrase, with its positions in each.
 ///
 ///     documents    3          7     12
 ///     positions    [0, 4]     [2]   [5, 9]
 ///
-/// A phrase is found by joining the runs of its words, the shortest first: of each join only those
-/// places are left that go on as the phrase does.
+/// A phrase is matched by joining the runs of its words, shortest first. Each join keeps only the
+/// positions at which the phrase continues.
 struct PositionRun {
   private(set) var documents: [UInt32] = []
-  /// Where the positions of each document begin, and one more.
+  /// The offset of each document's first position, plus a final end offset.
   private(set) var starts: [UInt32] = []
   private(set) var positions: [UInt32] = []
-  /// Which of ``documents`` are meant: a term's run lies among those of all others.
+  /// The part of ``documents`` that belongs to this run, because the arrays hold all terms of a
+  /// field.
   private(set) var range: Range<Int> = 0..<0
 
   var count: Int { range.count }
@@ -23,7 +24,7 @@ struct PositionRun {
 
   init() {}
 
-  /// What any of some terms has; words that stand for each other count as one.
+  /// The union of the positions of several terms, so that synonyms count as one word.
   init(of terms: [[UInt8]], in index: TermIndex) {
     guard index.hasPositions else { return }
     let numbers = terms.compactMap(index.find)
@@ -54,8 +55,8 @@ struct PositionRun {
     range = 0..<documents.count
   }
 
-  /// Keeps the places that something in another run follows.
-  /// - Parameter distance: from a place here to the one there; it may be negative.
+  /// Keeps the positions for which the other run has a position at the given distance.
+  /// - Parameter distance: the other run's position minus this run's; it may be negative.
   func joined(_ other: PositionRun, distance: Int) -> PositionRun {
     var result = PositionRun()
     result.documents.reserveCapacity(min(count, other.count))
@@ -74,7 +75,7 @@ struct PositionRun {
           } else if leaps, b < a {
             their = Self.leap(others, from: their, to: a, end: other.range.upperBound)
           } else {
-            // Which of both is less can't be foretold, so nothing hangs on it but a sum.
+            // The comparison is unpredictable, so advance without branching.
             own += Int(counting: a < b)
             their += Int(counting: b < a)
           }
@@ -86,8 +87,7 @@ struct PositionRun {
     return result
   }
 
-  /// The first document from a place on that is not before another one, looked for in steps that
-  /// double.
+  /// Galloping search for the first index from `start` whose document is at least `document`.
   private static func leap(
     _ documents: UnsafeBufferPointer<UInt32>, from start: Int, to document: UInt32, end: Int
   ) -> Int {
@@ -104,7 +104,7 @@ struct PositionRun {
     return high
   }
 
-  /// Adds the places of a document that both runs have, if there are any.
+  /// Adds the matching positions, if any, of a document that is in both runs.
   @inline(__always)
   private mutating func add(
     _ document: UInt32, _ a: PositionRun, _ own: Int, _ b: PositionRun, _ their: Int,

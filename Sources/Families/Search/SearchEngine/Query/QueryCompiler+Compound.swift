@@ -110,7 +110,7 @@ extension QueryCompiler {
     traces = outer
     traces.terms.merge(inner.terms, uniquingKeysWith: +)
     guard let request else {
-      // The inner hits of nested queries further down move up to this level.
+      // Inner hits of deeper nested queries are reported at this level.
       if case .nested = relation { traces.innerHits += inner.innerHits }
       return plan
     }

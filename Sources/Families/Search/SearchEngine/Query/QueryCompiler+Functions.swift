@@ -2,7 +2,7 @@ import DataFormats
 import EngineAPI
 import Geo
 
-/// Queries that compute scores of their own.
+/// Queries with custom scoring.
 extension QueryCompiler {
   private typealias ScoreFunction = (SegmentReader, UInt32, Float) throws(SearchFault) -> Double
 
@@ -83,7 +83,7 @@ extension QueryCompiler {
     }
   }
 
-  // Functions that change a score.
+  // Score functions.
 
   /// As in Elasticsearch, the boost applies to the inner query and not to the functions.
   func functionScore(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {

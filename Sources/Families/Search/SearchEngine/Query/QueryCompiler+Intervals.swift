@@ -2,7 +2,7 @@ import EngineAPI
 
 /// The `intervals` query.
 extension QueryCompiler {
-  /// Holds the first error of a filter script, which runs where nothing can throw.
+  /// Holds the first error of a filter script, which runs in a non-throwing context.
   private final class ScriptFailure {
     var fault: SearchFault?
   }
@@ -19,7 +19,7 @@ extension QueryCompiler {
     let scope = IntervalScope(field: try mapped.orMake(Field(name, .text, .object([]))))
     let source = try rule(options, scope)
     guard mapped != nil else { return .nothing }
-    // Like Elasticsearch, highlight the terms wherever they occur, also outside the matches.
+    // Like Elasticsearch, highlight the terms wherever they occur, even outside the matches.
     for group in source.groups(includesExcluded: false) {
       want(.span(.terms(group)), in: group.field, boost: boost)
     }

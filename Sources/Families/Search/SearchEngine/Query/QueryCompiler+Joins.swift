@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Queries for documents by those that belong to them, and by those that they belong to.
+/// Parent-child queries: `has_child`, `has_parent` and `parent_id`.
 ///
 ///     has_child: {answer, "fox"} ─► answers ─► ids of questions ─► questions
 extension QueryCompiler {
@@ -15,7 +15,7 @@ extension QueryCompiler {
     return JoinRelations(field)
   }
 
-  /// The plan for a type that the join field does not have.
+  /// The plan for a relation name that the join field does not define.
   private func unmapped(_ options: Options, _ reason: String) throws(SearchFault) -> Plan {
     guard try options.flag("ignore_unmapped") == true else { throw shardFault(reason) }
     return .nothing
@@ -97,7 +97,7 @@ extension QueryCompiler {
     return .bool(.init(must: [key], filter: [try typed([type], relations)]))
   }
 
-  /// The scores of what a query finds, by the ids that join it to others.
+  /// The scores of a query's matches, grouped by join key.
   private func keys(_ name: String, of query: Plan) throws(SearchFault)
     -> [[UInt8]: [Float]]
   {
@@ -116,7 +116,7 @@ extension QueryCompiler {
     return found
   }
 
-  /// The documents of some kind that some ids join.
+  /// The documents of a type whose join keys are in `scores`, with those scores.
   private func documents(_ scores: [[UInt8]: Float], _ name: String, _ type: Plan)
     throws(SearchFault) -> Plan
   {

@@ -3,7 +3,7 @@ import RegularExpressions
 
 /// Queries that expand to the terms that match a pattern.
 extension QueryCompiler {
-  /// Such a query as a request writes it. `span_multi` needs the parts too.
+  /// A parsed `prefix`, `wildcard` or `regexp` query. `span_multi` also uses its parts.
   struct PatternQuery {
     enum Kind: String { case prefix, wildcard, regexp }
 
@@ -115,7 +115,7 @@ extension QueryCompiler {
     return try rewritten(found.map { ($0, 1) }, in: field, rewrite ?? .constant, boost)
   }
 
-  /// - Parameter terms: the best first, each with its share of the boost.
+  /// - Parameter terms: the terms, best first, each with its share of the boost.
   private func rewritten(
     _ terms: [(bytes: [UInt8], share: Float)], in field: Field, _ rewrite: TermRewrite,
     _ boost: Float
@@ -149,7 +149,7 @@ extension QueryCompiler {
     return field
   }
 
-  // Misspelled terms.
+  // Fuzzy queries.
 
   func fuzzyQuery(_ options: Options) throws(SearchFault) -> (text: String, fuzziness: Fuzziness) {
     var fuzziness = try Fuzziness(try options.text("fuzziness"))
@@ -194,7 +194,7 @@ extension QueryCompiler {
     "scandinavian_folding",
   ]
 
-  /// A text as the field's terms are written, without splitting or stemming it.
+  /// Normalizes text like the field's terms, without tokenizing or stemming it.
   func normalized(_ text: String, _ field: Field, analyzer: Analyzer? = nil) throws(SearchFault)
     -> String
   {
@@ -212,7 +212,7 @@ extension QueryCompiler {
       .first?.text ?? text
   }
 
-  /// The same for a pattern, whose wildcards and escaped characters stay as they are.
+  /// Normalizes a pattern, leaving its wildcards and escaped characters unchanged.
   func normalized(glob: String, _ field: Field, analyzer: Analyzer? = nil) throws(SearchFault)
     -> String
   {
@@ -230,7 +230,7 @@ extension QueryCompiler {
 }
 
 extension LevenshteinAutomaton {
-  /// One for the word itself, less the share of the shorter of the two that was edited.
+  /// One minus the edit distance divided by the length of the shorter of the word and the term.
   func similarity(to term: [UInt8], at distance: Int) -> Float {
     let length = min(count, String(decoding: term, as: UTF8.self).unicodeScalars.count)
     return 1 - Float(distance) / Float(max(1, length))

@@ -27,7 +27,7 @@ extension Options {
 extension QueryCompiler {
   func range(_ name: String, _ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
     var bounds = RangeBounds()
-    // Of two bounds on the same side, the later one counts.
+    // Of two bounds on the same side, the later one wins.
     let keys = ["gt", "gte", "from", "lt", "lte", "to"]
     for member in options.rest(where: { keys.contains($0.name) }) {
       let value = member.value == .null ? nil : member.value
@@ -117,14 +117,14 @@ extension QueryCompiler {
     } catch { throw error.type == "parse_exception" ? error : queryFault(error) }
   }
 
-  /// The last or first value that is inside; nil if there is none.
+  /// The inclusive upper or lower bound as a stored value; nil if no value satisfies it.
   private func bound(_ bounds: RangeBounds, _ field: Field, isUpper: Bool) throws(SearchFault)
     -> Int64?
   {
     let includes = isUpper ? bounds.includesHigh : bounds.includesLow
     guard let value = isUpper ? bounds.high : bounds.low else { return isUpper ? .max : .min }
     if field.type.isDate {
-      // `gt` a day starts after that day, and `lte` ends with it.
+      // With a rounded date, `gt` excludes the whole day and `lte` includes it.
       let moment = try ValueReader.date(
         value, field, format: bounds.format, in: bounds.zone, roundsUp: isUpper == includes,
         now: context.now)
@@ -228,7 +228,7 @@ extension QueryCompiler {
   }
 }
 
-/// Bytes that are compared one by one.
+/// Bytes with lexicographic ordering.
 private struct OrderedBytes: Comparable {
   private let bytes: ArraySlice<UInt8>
 

@@ -7,7 +7,7 @@ extension QueryCompiler {
     var bytes: [UInt8]
   }
 
-  /// Which terms are worth searching for.
+  /// The criteria for selecting the terms to search for.
   private struct TermSelector {
     let frequencyMin: Int
     let documentCounts: (min: Int, max: Int)
@@ -150,7 +150,7 @@ extension QueryCompiler {
     return sample
   }
 
-  /// A document that is given or indexed, and the fields of it to use.
+  /// Resolves an inline or indexed document, and the fields to use from it.
   private func document(_ item: JSON, _ ids: inout [String]) throws(SearchFault) -> (
     JSON, [String]?
   ) {

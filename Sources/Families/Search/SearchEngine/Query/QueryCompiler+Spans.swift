@@ -35,7 +35,7 @@ extension QueryCompiler {
     return try plan(query, in: field, boost: boost)
   }
 
-  /// BM25, where the terms together give the rarity and closer matches count more.
+  /// Scores with BM25, using the combined IDF of the terms. Closer matches count more.
   func plan(_ query: SpanQuery, in field: Field, boost: Float) throws(SearchFault) -> Plan {
     try checkPositions(field, "SpanQuery")
     want(.span(query), in: field.name, boost: boost)

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Queries that put documents in front, weigh features, and find queries by documents.
+/// The `pinned`, `rank_feature` and `percolate` queries.
 extension QueryCompiler {
-  /// Some documents first, in their order, then what a query finds.
+  /// Ranks the given documents first, in order, followed by the matches of the organic query.
   func pinned(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
     try options.unsupported("docs")
     guard let organic = try options.object("organic"), let ids = try options.texts("ids") else {
@@ -11,7 +11,7 @@ extension QueryCompiler {
     guard ids.count <= 100 else {
       throw .illegalArgument("Max of 100 ids exceeded: \(ids.count) provided.")
     }
-    // Above these scores no other query comes.
+    // Pinned scores start above those of any other query.
     let lowest: UInt32 = 0x7F00_0000
     let first = ids.enumerated().map { place, id in
       identifiers([id], Float(bitPattern: lowest + UInt32(ids.count - place)))
@@ -19,9 +19,9 @@ extension QueryCompiler {
     return .best(first + [try compile(organic, boost: boost)], others: 0)
   }
 
-  // Features.
+  // Rank features.
 
-  /// **Source:** Lucene's FeatureField, which keeps nine binary digits of a value.
+  /// **Source:** Lucene's FeatureField, which keeps nine significant bits of a value.
   func rankFeature(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
     guard let name = try options.text("field") else {
       throw .parsing("[rank_feature] query malformed, missing required field [field]")
@@ -98,7 +98,8 @@ extension QueryCompiler {
     }
   }
 
-  /// The mean of what is kept of their bits, which is about their geometric mean.
+  /// The mean of the feature values' truncated bit patterns, which approximates their geometric
+  /// mean.
   private func averageFeature(
     _ feature: (SegmentReader, UInt32) -> Float?, _ field: Field
   ) -> Float {
@@ -113,9 +114,9 @@ extension QueryCompiler {
     return count == 0 ? 1 : Float(bitPattern: UInt32(sum / count) << 15)
   }
 
-  // Queries as documents.
+  // Percolation.
 
-  /// Documents that are queries and find other documents.
+  /// Finds the stored queries that match the given documents.
   func percolate(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
     guard let name = try options.text("field") else {
       throw .illegalArgument("[percolate] query is missing required [field] parameter")
@@ -129,11 +130,11 @@ extension QueryCompiler {
           "expected field [\(field.name)] to be of type [percolator], but is of type "
             + "[\(field.type.rawValue)]"))
     }
-    // What is in memory holds queries, too, and they may ask for what holds them.
+    // The in-memory index can contain `percolate` queries too, which would recurse forever.
     guard index.uuid != StoredQuery.memoryUUID else { throw StoredQuery.unsupported("percolate") }
     let memory = try memory(of: try percolated(options))
     let context = context
-    /// The scores of the documents that a stored query matches, by their slots.
+    /// The slots and scores of the documents that a stored query matches.
     func hits(_ reader: SegmentReader, _ document: UInt32) throws(SearchFault) -> [(Int, Float)] {
       let source = reader.segment.stored[Int(document)]?.source ?? []
       guard let query = (try? JSON(parsing: source))?.value(at: field.name) else { return [] }
@@ -182,7 +183,7 @@ extension QueryCompiler {
     return [source]
   }
 
-  /// An index for these documents alone, with the fields of this one.
+  /// Builds an in-memory index of just these documents, with this index's mapping.
   private func memory(of documents: [JSON]) throws(SearchFault) -> SearchIndex {
     let memory = try SearchIndex(
       name: index.name, uuid: StoredQuery.memoryUUID, creationMilliseconds: 0,

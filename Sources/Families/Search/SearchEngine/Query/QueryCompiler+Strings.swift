@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// `query_string`, whose text has a syntax of its own.
+/// The `query_string` query, which has its own syntax.
 extension QueryCompiler {
-  /// What a part of the text inherits from the parts around it.
+  /// The options that a clause inherits from the clauses that enclose it.
   private struct StringScope {
     var search: StringSearch
     /// The field that the text or `default_field` names; nil for a list of fields.
@@ -58,7 +58,7 @@ extension QueryCompiler {
     switch node {
     case .field(let name, let inner):
       var scope = scope
-      // `*:` stands for the default field.
+      // `*:` selects the default field.
       if name != "*" { scope.search = try search.searching(name) }
       scope.field = name
       return try compile(inner, scope, boost)
@@ -94,7 +94,7 @@ extension QueryCompiler {
     }
   }
 
-  /// `>5` or `<=2024-03`
+  /// Parses a comparison such as `>5` or `<=2024-03`.
   private static func comparison(_ text: String) -> RangeBounds? {
     guard text.count > 1, text.first == ">" || text.first == "<" else { return nil }
     let includes = text.count > 2 && text.dropFirst().first == "="

@@ -2,7 +2,7 @@ import EngineAPI
 import RegularExpressions
 import TextAnalysis
 
-/// Queries for whole terms and values.
+/// Term-level queries, which match exact values.
 extension QueryCompiler {
   func term(_ name: String, _ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
     let ignoresCase = try options.flag("case_insensitive") ?? false
@@ -39,7 +39,7 @@ extension QueryCompiler {
     return .constant(.bool(.init(should: plans, minimum: 1)), score: boost)
   }
 
-  /// The terms in a field of another document.
+  /// Fetches the terms from a field of another document (a terms lookup).
   private func lookUp(_ json: JSON) throws(SearchFault) -> [JSON] {
     try Options.read(json, of: .object("terms_lookup")) { (options) throws(SearchFault) in
       try options.hint(.text, "type")
@@ -72,7 +72,8 @@ extension QueryCompiler {
     return .bool(.init(must: [.bool(.init(should: plans, minimum: 1))], filter: [enough]))
   }
 
-  /// How many terms of a `terms_set` query a document needs; nil if it cannot match.
+  /// The number of terms that a document needs to match a `terms_set` query; nil if it cannot
+  /// match.
   private func minimum(_ options: Options, _ termCount: Int) throws(SearchFault)
     -> (Segment, UInt32) throws(SearchFault) -> Double?
   {
@@ -99,7 +100,7 @@ extension QueryCompiler {
     return { _, _ in Double(count) }
   }
 
-  /// Documents with a value in a field.
+  /// Matches the documents that have an exact value in a field.
   func term(_ value: JSON, in name: String, boost: Float, ignoresCase: Bool = false)
     throws(SearchFault) -> Plan
   {
@@ -136,7 +137,7 @@ extension QueryCompiler {
   private func number(_ value: JSON, _ field: Field, _ boost: Float) throws(SearchFault) -> Plan {
     let number: Int64
     do throws(SearchFault) { number = try ValueReader.number(of: value, for: field) } catch {
-      // No byte is 300.
+      // A number outside the type's range, such as 300 for a byte, matches nothing.
       if field.type.isInteger, value.double != nil { return .nothing }
       throw queryFault(error)
     }
@@ -152,7 +153,7 @@ extension QueryCompiler {
     }
   }
 
-  /// `_id`, `_index` and others that no mapping has.
+  /// A term query on a metadata field such as `_id` or `_index`, which is not in the mapping.
   private func metadata(_ name: String, _ value: JSON, _ boost: Float) throws(SearchFault) -> Plan?
   {
     let text = value.text ?? ""
@@ -214,7 +215,7 @@ extension QueryCompiler {
 }
 
 extension Array where Element: Equatable {
-  /// Without neighbours that are equal.
+  /// The elements with adjacent duplicates removed.
   var unique: [Element] {
     var result: [Element] = []
     result.reserveCapacity(count)

@@ -150,7 +150,7 @@ extension QueryCompiler {
     return .best
   }
 
-  /// The given names, or else those of the index setting.
+  /// The given field names, or else those of `index.query.default_field`.
   func defaultFields(_ names: [String]) -> [String] {
     names.isEmpty ? index.settings["index.query.default_field"]?.names ?? ["*"] : names
   }

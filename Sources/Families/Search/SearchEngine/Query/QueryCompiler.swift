@@ -1,21 +1,21 @@
 import EngineAPI
 
-/// Makes plans of queries as requests write them, for one index.
+/// Compiles the query DSL into plans for one index.
 ///
-///     {"match": {"title": "quick fox"}} ─► fields, analyzer, rarity of terms ─► bool(term, term)
+///     {"match": {"title": "quick fox"}} ─► fields, analyzer, IDF of terms ─► bool(term, term)
 final class QueryCompiler {
   static let clauseCountMax = 1024
 
   let index: SearchIndex
   let readers: [SegmentReader]
   let context: SearchContext
-  /// What a hit can report about the query: its terms, names and inner hits.
+  /// The query details that hits can report: highlight terms, named queries and inner hits.
   var traces = QueryTraces()
   private var depth = 0
-  /// The path of the objects that are looked into; nil for documents as a whole.
+  /// The nested path being searched; nil for root documents.
   var scope: String?
   var clauseCount = 0
-  /// What scores need to know of a field is found out once.
+  /// The cached scoring statistics of each field.
   var fieldWeights: [String: (documentCount: Int, norms: LengthWeights)] = [:]
   /// The first terms that were looked up, for views.
   var lookups: [SearchRecord.Lookup] = []
@@ -84,7 +84,7 @@ final class QueryCompiler {
 
   static var names: [String] { (Array(makers.keys) + fieldMakers.keys + spanKinds).sorted() }
 
-  /// - Parameter boost: of all queries that this one is in.
+  /// - Parameter boost: the combined boost of all enclosing queries.
   func compile(_ json: JSON, boost: Float = 1) throws(SearchFault) -> Plan {
     try clause(json) { (kind, body) throws(SearchFault) in
       if let maker = Self.makers[kind] {
@@ -166,7 +166,7 @@ final class QueryCompiler {
     try (json?.list ?? []).map { (part) throws(SearchFault) in try compile(part, boost: boost) }
   }
 
-  /// The one key of a query that is not an option: a field, with its value.
+  /// Extracts a query's field and value: its only key that is not an option.
   static func field(in options: Options, _ kind: String, isAlone: Bool = false) throws(SearchFault)
     -> (name: String, value: JSON)
   {
@@ -191,12 +191,12 @@ final class QueryCompiler {
     return .object([.init(shorthand, value)])
   }
 
-  /// A filter with the same score for all that it finds.
+  /// A filter that gives all of its matches the same score.
   func filter(
     _ score: Float, _ find: @escaping (SegmentReader) throws(SearchFault) -> [UInt32]
   ) -> Plan { .filter(score: score, find) }
 
-  /// - Throws: unless searches that are slow on purpose are allowed.
+  /// - Throws: if `search.allow_expensive_queries` is false.
   func checkExpensive(_ what: String, _ more: String = "") throws(SearchFault) {
     guard context.allowsExpensiveQueries else {
       throw SearchFault(

@@ -8,9 +8,9 @@ struct QueryStringParser {
     case words(String)
     case phrase(String, slop: Int?)
     case prefix(String)
-    /// With its escapes.
+    /// A wildcard pattern, with its escapes preserved.
     case wildcard(String)
-    /// The distance is empty for the default.
+    /// A fuzzy term. An empty `distance` selects the default.
     case fuzzy(String, distance: String)
     case regexp(String)
     case range(low: String?, high: String?, includesLow: Bool, includesHigh: Bool)
@@ -23,13 +23,14 @@ struct QueryStringParser {
     var node: Node
     var conjunction: Token?
     var modifier: Token?
-    /// Several adjacent words, each of which is a clause of the enclosing group.
+    /// Whether the node is several adjacent words, each of which is a clause of the enclosing
+    /// group.
     var isRun = false
   }
 
   enum Token: Equatable {
     case and, or, not, plus, open, close, colon
-    /// With its escapes.
+    /// A term, with its escapes preserved.
     case term(String)
     case pattern(String)
     /// `+`, `-` or `!` before a space.
@@ -81,7 +82,7 @@ struct QueryStringParser {
     return .group(clauses)
   }
 
-  /// A word that no operator after it applies to.
+  /// The word at a lookahead distance, unless a following operator applies to it.
   private func plainWord(at distance: Int) -> String? {
     guard case .term(let word) = peek(distance) else { return nil }
     switch peek(distance + 1) {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What the compiler records about a query for the fetch phase.
+/// The query details that the compiler records for the fetch phase.
 struct QueryTraces {
   /// The terms to highlight, by field.
   var terms: [String: [HighlightTerm]] = [:]
@@ -16,7 +16,7 @@ struct HighlightTerm {
   enum Target {
     case term([UInt8])
     case pattern(TermPattern)
-    /// Its terms are highlighted only where the whole matches.
+    /// A span query, whose terms are highlighted only where the whole span matches.
     case span(SpanQuery)
   }
 
@@ -37,6 +37,6 @@ struct InnerHits {
   var relation: Relation
   var plan: Plan
   var request: InnerHitsRequest
-  /// Those of the inner query.
+  /// The traces of the inner query.
   var traces: QueryTraces
 }

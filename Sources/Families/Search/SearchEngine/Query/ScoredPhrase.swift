@@ -1,15 +1,15 @@
-/// Words that stand next to each other, or nearly.
+/// A phrase query: terms at adjacent positions, or nearby ones with slop.
 struct ScoredPhrase {
-  /// What may stand at a place: a term, or one of several.
+  /// One position of the phrase, with the terms that may occur there.
   struct Place {
     var terms: [[UInt8]]
-    /// Counted from the first word.
+    /// The position relative to the first word.
     var offset: Int
   }
 
   var field: String
   var places: [Place]
-  /// How many moves of words may make the phrase of what is there.
+  /// The maximum number of position moves allowed in a match.
   var slop: Int
   var weight: Float
   var norms: LengthWeights
@@ -18,7 +18,7 @@ struct ScoredPhrase {
     guard let field = segment.fields[field] else { return Matches() }
     let runs = places.map { PositionRun(of: $0.terms, in: field.terms) }
     guard runs.allSatisfy({ $0.count > 0 }) else { return Matches() }
-    // The rarest word leaves the least to look at.
+    // Start with the rarest word, which leaves the fewest candidates.
     let order = runs.indices.sorted { (runs[$0].count, $0) < (runs[$1].count, $1) }
     var documents: [UInt32] = []
     var scores: [Float] = []
@@ -43,7 +43,7 @@ struct ScoredPhrase {
     return Matches(documents, scores: scores)
   }
 
-  /// Finds documents with all words, in which they may stand apart.
+  /// Matches a sloppy phrase in the documents that contain all of its words.
   private func loose(
     _ runs: [PositionRun], _ order: [Int], _ add: (UInt32, Float) -> Void
   ) {
@@ -68,7 +68,7 @@ struct ScoredPhrase {
     }
   }
 
-  /// For each place, the other places that have one of its terms.
+  /// For each slot, the other slots that share one of its terms.
   private var repeats: [[Int]] {
     var users: [[UInt8]: [Int]] = [:]
     for (index, place) in places.enumerated() {
@@ -83,7 +83,8 @@ struct ScoredPhrase {
   ///
   /// **Source:** Lucene's sloppy phrase matching, whose scores it reproduces.
   private struct Window {
-    /// Of each word, less its offset in the phrase, so that they are equal in an exact match.
+    /// Each word's positions minus its offset in the phrase, so that they are equal in an exact
+    /// match.
     private let positions: [[Int]]
     private let offsets: [Int]
     private let repeats: [[Int]]

@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// What a search may use besides the index that it looks into.
+/// The environment of a search: catalog, time, budget and limits.
 final class SearchContext {
   let catalog: Catalog
   let now: Int64
   let budget: StatementBudget
-  /// Measures, and decides nothing.
+  /// The clock for timing measurements, which never affect results.
   let time: any TimeSource
-  /// What aggregations take is noted here; nil if nobody asks.
+  /// Collects aggregation timings; nil unless profiling was requested.
   var profile: AggregationProfile?
   /// How many hits and composite keys the search has built, which measures its work in tests.
   var examinedCount = 0
@@ -27,11 +27,11 @@ final class SearchContext {
     clusterSetting("search.allow_expensive_queries")?.bool ?? true
   }
 
-  /// A bucket, its object in the response, and the text of that.
+  /// The estimated memory per bucket, including its JSON object and its text in the response.
   private static let bucketSizeBytes = 512
   private var admittedBucketCount = 1024
 
-  /// Whatever the setting says, no more than fit into memory.
+  /// `search.max_buckets`, capped so that the buckets fit in memory.
   private var bucketCountMax: Int {
     min(clusterSetting("search.max_buckets")?.int ?? 65_535, 10_000_000)
   }
@@ -42,10 +42,10 @@ final class SearchContext {
     try PlanRunner.poll(budget, taking: count * Self.bucketSizeBytes)
   }
 
-  /// - Throws: if no answer can have so many.
+  /// - Throws: if `count` exceeds the bucket limit or the available memory.
   func checkBuckets(_ count: Int) throws(SearchFault) {
     try checkBucketLimit(count)
-    // Callers ask with a growing count, so memory is looked at in steps.
+    // Callers pass a growing count, so check memory only at intervals.
     let isDue = count > admittedBucketCount
     try PlanRunner.poll(budget, taking: isDue ? count * Self.bucketSizeBytes : 0)
     if isDue { admittedBucketCount = count + count / 8 }

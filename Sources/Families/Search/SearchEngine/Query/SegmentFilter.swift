@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// The documents of a condition, looked for once in a segment and not once for each of them.
+/// A filter whose matches are computed once per segment and cached.
 final class SegmentFilter {
   private let plan: Plan
   private let budget: StatementBudget
   private let scope: String?
   private var found: [Int: Matches] = [:]
 
-  /// - Parameter scope: the path of the objects that are asked after; nil for documents as a whole.
+  /// - Parameter scope: the nested path being searched; nil for root documents.
   init(_ plan: Plan, _ budget: StatementBudget, in scope: String? = nil) {
     (self.plan, self.budget, self.scope) = (plan, budget, scope)
   }

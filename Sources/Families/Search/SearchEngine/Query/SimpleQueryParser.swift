@@ -16,8 +16,8 @@ extension QueryCompiler {
   }
 }
 
-/// Parses `quick + (fox | dog) -cat "brown bear"~2 jum*` into a plan. No text is a syntax error: an
-/// operator that makes no sense is ignored.
+/// Parses `quick + (fox | dog) -cat "brown bear"~2 jum*` into a plan. There are no syntax errors: a
+/// misplaced operator is ignored.
 ///
 /// Operators apply from left to right, so `a | b + c` is `(a | b) + c`.
 ///
@@ -102,7 +102,7 @@ private struct SimpleQueryParser {
     (self.search, self.flags, self.boost) = (search, flags, boost)
   }
 
-  /// The operator that a character stands for, if it is enabled and ends a word.
+  /// The operator that a character represents, if it is enabled and ends a word.
   private func separator(_ scalar: Unicode.Scalar) -> Flags? {
     let flag: Flags? =
       switch scalar {

@@ -6,7 +6,7 @@ indirect enum SpanQuery {
   case terms(TermGroup)
   case any([SpanQuery])
   case near([SpanQuery], slop: Int, isOrdered: Bool)
-  /// Any so many positions, as a clause of an ordered `near`.
+  /// A gap of a fixed number of positions, as a clause of an ordered `near`.
   case gap(Int)
   case first(SpanQuery, end: Int)
   case not(SpanQuery, exclude: SpanQuery, before: Int, after: Int)
@@ -15,15 +15,15 @@ indirect enum SpanQuery {
 
   struct Span {
     var start: Int
-    /// After the last position.
+    /// The exclusive end position.
     var end: Int
     /// A match with this much slack counts `1 / (1 + slack)` toward the frequency.
     var slack = 0
-    /// The terms that matched, where the caller asks for them.
+    /// The terms that matched, if the caller requested them.
     var leaves: [(position: Int, group: TermGroup)] = []
   }
 
-  /// - Parameter includesExcluded: also those that only prevent a match.
+  /// - Parameter includesExcluded: whether to include terms that only prevent a match.
   func groups(includesExcluded: Bool) -> [TermGroup] {
     let parts: [SpanQuery]
     switch self {

@@ -1,5 +1,5 @@
 extension QueryCompiler {
-  /// How many documents there are with a term; deleted ones don't count.
+  /// The document frequency of a term, excluding deleted documents.
   func frequency(of term: [UInt8], in field: String) -> Int {
     readers.reduce(0) { sum, reader in
       guard let terms = reader.segment.fields[field]?.terms, let number = terms.find(term) else {
@@ -12,7 +12,7 @@ extension QueryCompiler {
     }
   }
 
-  /// How many documents have a term in a field, and how many terms they have together.
+  /// The number of documents with terms in a field, and their total number of terms.
   func extent(of field: Field) -> (documentCount: Int, termCount: Int) {
     var (count, total) = (0, 0)
     for reader in readers {
@@ -29,7 +29,7 @@ extension QueryCompiler {
     return (count, total)
   }
 
-  /// How lengths of a field count, and how many documents have it.
+  /// The number of documents that have a field, and its length normalization.
   func weights(of field: Field) -> (documentCount: Int, norms: LengthWeights) {
     if let known = fieldWeights[field.name] { return known }
     let (count, total) = extent(of: field)
@@ -54,7 +54,7 @@ extension QueryCompiler {
     return own > 0 ? LengthWeights.rarity(documentCount: max(count, own), frequency: own) : 0
   }
 
-  /// A term as it counts in scores. The caller decides whether it is highlighted.
+  /// The scored plan for a term. The caller decides whether it is highlighted.
   func scored(_ bytes: [UInt8], in field: Field, boost: Float, frequency: Int? = nil) -> Plan {
     let norms = weights(of: field).norms
     let rarity = rarity(of: bytes, in: field, frequency: frequency)
@@ -80,7 +80,8 @@ extension QueryCompiler {
     return norms.weight(boost, rarity) * norms.saturation(1, [], 0)
   }
 
-  /// Terms that count as one: their frequencies are added, and the commonest gives the rarity.
+  /// Scores synonyms as one term: their frequencies are added, and the most common one determines
+  /// the IDF.
   func scored(synonyms: [[UInt8]], in field: Field, boost: Float) -> Plan {
     let norms = weights(of: field).norms
     let rarities = synonyms.map { rarity(of: $0, in: field) }
@@ -108,7 +109,7 @@ extension QueryCompiler {
         norms: norms))
   }
 
-  /// Terms of all segments that are like a word, each once, the nearest first.
+  /// The distinct terms of all segments within the automaton's edit distance, closest first.
   func terms(near automaton: LevenshteinAutomaton, in field: String) -> [(
     term: [UInt8], distance: Int
   )] {

@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// Queries that documents hold, so that other documents find them.
+/// Validates the queries stored in `percolator` fields.
 ///
 /// **Source:** Elasticsearch, PercolatorFieldMapper.
 enum StoredQuery {
-  /// The index of the documents that queries are looked for by; it is on no disk.
+  /// The UUID of the temporary in-memory index that holds the documents being percolated.
   static let memoryUUID = "_na_"
 
-  /// They ask for more than one document can tell.
+  /// Query types that cannot be evaluated against a single document.
   private static let refused: Set<String> = ["has_child", "has_parent", "percolate"]
 
-  /// Queries of queries, and where these stand in them.
+  /// The compound query types. `parts` lists the keys that hold their inner queries.
   private static let compounds: Set<String> = [
     "bool", "constant_score", "dis_max", "function_score", "boosting", "nested", "script_score",
   ]
@@ -18,13 +18,13 @@ enum StoredQuery {
     "must", "filter", "should", "must_not", "queries", "query", "positive", "negative",
   ]
 
-  /// Queries that name a field before all else.
+  /// The query types whose top-level key is a field name.
   private static let ofFields: Set<String> = [
     "match", "match_phrase", "match_phrase_prefix", "match_bool_prefix", "term", "terms", "range",
     "prefix", "wildcard", "regexp", "fuzzy", "intervals", "span_term", "terms_set",
   ]
 
-  /// - Throws: unless all queries that a document holds can be run.
+  /// - Throws: unless all queries in the document can be run.
   static func check(
     _ document: JSON, in index: SearchIndex, _ mapping: Mapping, _ context: SearchContext
   ) throws(SearchFault) {

@@ -13,7 +13,7 @@ struct StringSearch {
   var quoteAnalyzer: Analyzer?
   var rewrite: TermRewrite?
   var zone: TimeZone?
-  /// Of phrases; nil for that of ``query``.
+  /// The tie breaker for phrases; nil to use that of ``query``.
   var phraseTieBreaker: Float?
   let analyzesPrefixes: Bool
   private let quoteSuffix: String?
@@ -35,7 +35,7 @@ struct StringSearch {
     fuzziness.allowsSwaps = try options.flag("fuzzy_transpositions") ?? true
   }
 
-  /// The same search in the fields that the query text names.
+  /// A copy of this search, restricted to the fields that match a pattern in the query text.
   func searching(_ pattern: String) throws(SearchFault) -> StringSearch {
     var search = self
     search.names = [pattern]

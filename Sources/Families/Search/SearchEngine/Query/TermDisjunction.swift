@@ -20,10 +20,10 @@ struct TermDisjunction {
   }
 
   private let reader: SegmentReader
-  /// In the query's order, in which their scores are added.
+  /// The terms in query order, which is the order in which their scores are added.
   private var terms: [Term] = []
 
-  /// - Returns: nil if the plan is no such query, or the segment has nested objects.
+  /// - Returns: nil if the plan is not an OR of terms, or the segment has nested objects.
   init?(_ plan: Plan, in reader: SegmentReader) {
     guard case .bool(let query) = plan, query.must.isEmpty, query.filter.isEmpty,
       query.not.isEmpty, query.minimum <= 1, reader.segment.nested.isEmpty
@@ -38,7 +38,7 @@ struct TermDisjunction {
     }
   }
 
-  /// A lower bound of the number of matches that reads no postings.
+  /// A lower bound on the number of matches, computed without reading postings.
   var countMin: Int {
     let deletedCount = reader.segment.count - reader.live.count
     return max(0, (terms.map(\.postings.count).max() ?? 0) - deletedCount)
@@ -51,7 +51,7 @@ struct TermDisjunction {
     return reader.isWhole ? found.count : found.documents.count { reader.live[$0] }
   }
 
-  /// Some of the matches, which include the best `count`.
+  /// A subset of the matches that includes the best `count`.
   /// - Returns: nil if scoring all matches costs less.
   func candidates(forBest count: Int) -> Matches? {
     let byWeight = terms.sorted { $0.scored.weight > $1.scored.weight }
@@ -64,7 +64,7 @@ struct TermDisjunction {
       documents = index == 0 ? own : (documents + own).sorted().unique
       guard documents.count >= count else { continue }
       let scores = scores(of: documents)
-      // The margin covers the rounding of sums in another order.
+      // The margin allows for rounding differences when scores are summed in another order.
       let bound = byWeight[(index + 1)...].reduce(0) { $0 + $1.scored.weight } * 1.001
       if scores.count(where: { $0 > bound }) >= count { return Matches(documents, scores: scores) }
     }

@@ -60,9 +60,9 @@ enum TermRewrite {
   case scoring
   /// The sum of the scores of the first terms.
   case top(Int)
-  /// The sum of their boosts.
+  /// The sum of the boosts of the first terms.
   case topBoosts(Int)
-  /// The sum of their scores, computed as if all were as common as the commonest.
+  /// The sum of the scores of the first terms, all using the highest document frequency among them.
   case topBlended(Int)
 
   init?(_ options: Options, _ name: String = "rewrite") throws(SearchFault) {
@@ -81,7 +81,7 @@ enum TermRewrite {
     }
   }
 
-  /// Nil for no limit.
+  /// The maximum number of terms; nil for no limit.
   var termCountMax: Int? {
     switch self {
     case .constant, .scoring: nil

@@ -6,7 +6,7 @@ import EngineAPI
 /// clauses: a `bool` with one clause per position, where synonyms are one clause.
 struct TextPlanner {
   let compiler: QueryCompiler
-  /// At least one, each with its boost.
+  /// The fields to search, at least one, each with its boost.
   let fields: [(field: Field, boost: Float)]
   let query: TextQuery
 
@@ -71,7 +71,7 @@ struct TextPlanner {
     return .best(of: plans, others: query.tieBreaker) ?? .nothing
   }
 
-  /// The alternatives at one position.
+  /// The plan for the alternative terms at one position.
   private func terms(_ terms: [[UInt8]], isPrefix: Bool = false) throws(SearchFault) -> Plan {
     guard fields.count == 1 else { return try blended(terms) }
     return try eachField { (field, boost) throws(SearchFault) in

@@ -3,7 +3,7 @@ import EngineAPI
 /// How a text is searched for: the options of the `match` family of queries.
 struct TextQuery {
   enum Kind {
-    /// Each word by itself.
+    /// Each word is matched independently.
     case words
     /// The last word is a prefix.
     case wordsWithPrefix

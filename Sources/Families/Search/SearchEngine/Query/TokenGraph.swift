@@ -3,7 +3,7 @@
 ///     fast ─┬─ ny ──────────┬─ fox        three parts, of which the second has two paths
 ///           └─ new ── york ─┘
 struct TokenGraph {
-  /// The tokens between two positions that every path passes.
+  /// The tokens between two positions that all paths pass through.
   struct Part {
     var position: Int
     var end: Int

@@ -14,7 +14,7 @@ enum AliasDescription {
     }
   }
 
-  /// `routing` stands for both kinds of routing.
+  /// Reads an alias's options. `routing` sets both `index_routing` and `search_routing`.
   static func read(_ options: Options) throws(SearchFault) -> JSON {
     var json = JSON.object([])
     if let filter = try options.object("filter"), !filter.members.isEmpty {
@@ -67,7 +67,7 @@ enum AliasDescription {
       }
       try checkOwners(of: name, aliases.sorted { $0.key < $1.key }.map { ($0.key, $0.value) })
     }
-    // The unchanged indices agree with each other, so one stands for all. An error names all.
+    // The unchanged indices agree with each other, so checking one suffices. An error lists all.
     let owners = catalog.owners(ofAlias: name)
     let sample = owners.prefix(changes.count + 1) + catalog.aliasTable.writers(of: name)
     do throws(SearchFault) { try check(with: Array(sample)) } catch { try check(with: owners) }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The lines of a bulk request: one that says what, and one with the document.
+/// Parses a bulk request, in which an action line is followed by a document line.
 ///
 ///     {"index": {"_index": "products", "_id": "1"}}
 ///     {"name": "red shoes"}
@@ -14,7 +14,7 @@ struct BulkLines {
   }
 
   enum Content {
-    /// The offsets of the source.
+    /// The byte range of the document's source.
     case document(Range<Int>)
     indirect case update(UpdateRequest)
     case deletion
@@ -25,7 +25,7 @@ struct BulkLines {
 
   init(_ text: [UInt8]) { self.text = text }
 
-  /// The next line, without its end; nil behind the last one.
+  /// The next line, without its line break; nil at the end.
   private mutating func next() -> Range<Int>? {
     guard place < text.count else { return nil }
     let start = place
@@ -39,7 +39,7 @@ struct BulkLines {
     return true
   }
 
-  /// The ID of `{"index": {"_id": "1"}}`, which most lines are, read without a tree.
+  /// Fast path that extracts the ID from the common `{"index": {"_id": "1"}}` without a full parse.
   private func usualID(_ line: Range<Int>) -> String? {
     text.withUnsafeBufferPointer { text in
       var place = line.lowerBound
@@ -49,7 +49,7 @@ struct BulkLines {
         place += 1
         return true
       }
-      /// A text without escapes.
+      /// Scans an ASCII string that has no escapes.
       func word() -> Range<Int>? {
         guard skip("\"") else { return nil }
         let start = place
@@ -72,11 +72,11 @@ struct BulkLines {
 
   /// Reads and checks all actions, so that a malformed request has no effect.
   /// - Parameters:
-  ///   - standard: an index action with the options of the URL.
+  ///   - defaults: an index action with the options of the URL.
   ///   - source: the URL's `_source` filter for updates.
   mutating func actions(_ standard: Action, source: JSON?) throws(SearchFault) -> [Action] {
     var actions: [Action] = []
-    // Lines that are not blank.
+    // The number of non-blank lines so far.
     var number = 0
     while let line = next() {
       if isBlank(line) { continue }
@@ -142,17 +142,17 @@ struct BulkLines {
     if action.options.operation == "create" { action.name = "create" }
   }
 
-  /// What a line of a file, or two of them, bring.
+  /// One operation from an imported file, read from one or two lines.
   enum Item {
-    /// - Parameter isNew: the write fails if the ID exists.
+    /// - Parameter isNew: whether the write fails if the ID exists.
     case document(id: String?, JSON, isNew: Bool = false)
     case deletion(id: String)
-    /// A part of a document, or a script that changes it.
+    /// An update with a partial document or a script.
     case update(id: String, JSON)
   }
 
-  /// What is in a file, whichever way it has it: lines for `_bulk`, a document a line, hits as
-  /// exports write them, or one array.
+  /// Parses a file in any supported format: `_bulk` lines, one document per line, exported hits, or
+  /// one array.
   mutating func items() throws(SearchFault) -> [Item] {
     if text.first(where: { !ASCII.isSpace($0) }) == UInt8(ascii: "[") {
       return try Self.parsed(text, line: 1).list.map(Self.document)
@@ -195,7 +195,8 @@ struct BulkLines {
     "require_alias", "dynamic_templates",
   ]
 
-  /// `{"index": {"_id": "1"}}`, and no document that looks nearly so.
+  /// Recognizes an action line such as `{"index": {"_id": "1"}}`, but not a similar-looking
+  /// document.
   static func action(_ json: JSON) -> JSON.Member? {
     guard let action = json.members.first, json.members.count == 1, action.value.isObject,
       action.value.members.allSatisfy({ $0.name.hasPrefix("_") || bulkOptions.contains($0.name) })

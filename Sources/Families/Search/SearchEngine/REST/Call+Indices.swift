@@ -3,7 +3,8 @@ import RegularExpressions
 
 /// Resolves index names, aliases and wildcards.
 extension Call {
-  /// How names are taken: `ignore_unavailable=true`, `expand_wildcards=open,hidden`.
+  /// The options for resolving index names: `ignore_unavailable=true`,
+  /// `expand_wildcards=open,hidden`.
   struct Expansion {
     var ignoresMissing = false
     var allowsNone = true
@@ -11,7 +12,7 @@ extension Call {
     var includesClosed = false
     var includesHidden = false
 
-    /// Whether names of aliases and data streams stand for their indices.
+    /// Whether aliases and data streams resolve to their indices.
     var includesAliases = true
 
     /// - Parameter closed: whether wildcards match closed indices by default.
@@ -19,7 +20,7 @@ extension Call {
       (includesClosed, includesHidden) = (closed, hidden)
     }
 
-    /// - Parameter standard: applies where the options say nothing.
+    /// - Parameter defaults: the values for options that are absent.
     init(_ options: Options, or standard: Expansion = Expansion()) throws(SearchFault) {
       self = standard
       ignoresMissing = try options.flag("ignore_unavailable") ?? ignoresMissing
@@ -45,7 +46,7 @@ extension Call {
     try indices(arguments["index"], try Expansion(url, or: standard)).map(\.index)
   }
 
-  /// - Parameter text: names and patterns with commas between them; nil for all.
+  /// - Parameter text: comma-separated names and patterns; nil for all indices.
   func indices(_ text: String?, _ expansion: Expansion) throws(SearchFault) -> [ResolvedIndex] {
     let parts =
       try JSON.string(text ?? "_all").names.map { (name) throws(SearchFault) in
@@ -106,7 +107,7 @@ extension Call {
 
   private func matching(_ pattern: String, _ expansion: Expansion) -> [String] {
     let glob = Glob(pattern)
-    // The indices of a stream are hidden, and seen by its name.
+    // A data stream's backing indices are hidden, but match through the stream's name.
     let streamed = Set(
       catalog.dataStreams.filter { glob.matches($0.name) }.flatMap(\.indices))
     return catalog.indices.values.filter { index in
@@ -148,8 +149,8 @@ extension Call {
     return []
   }
 
-  /// Open indices for a search.
-  /// - Parameter own: what one of several searches says; nil for what the request does.
+  /// Resolves the open indices that a search reads.
+  /// - Parameter overrides: the options of one search in a multi-search; nil to use the URL's.
   func searched(_ text: String?, _ own: Expansion? = nil) throws(SearchFault)
     -> [ResolvedIndex]
   {
@@ -163,7 +164,7 @@ extension Call {
     return found.filter { !$0.index.isClosed }
   }
 
-  /// The one index that a document is in.
+  /// Resolves a name to exactly one open index, for a single-document operation.
   func single(_ name: String) throws(SearchFault) -> SearchIndex {
     let found = try indices(name, Expansion(closed: true))
     guard let first = found.first else { throw .noIndex(name) }
@@ -178,7 +179,7 @@ extension Call {
   }
 }
 
-/// An index that a request means, and what of it an alias shows.
+/// An index that a request targets, with the filter and routing of its aliases.
 struct ResolvedIndex {
   var index: SearchIndex
   var filter: JSON?

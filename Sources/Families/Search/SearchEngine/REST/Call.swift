@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// A request on its way through the family: what it asks for, and what it changes.
+/// The state of one request while it is handled: its parameters and the changes that it makes.
 final class Call {
   let engine: SearchEngine
   let request: RESTRequest
-  /// What the names in the route's path stand for.
+  /// The values of the placeholders in the route's path.
   let arguments: [String: String]
   /// The URL parameters. Each endpoint reads those that it honors.
   let url: Options
@@ -26,10 +26,10 @@ final class Call {
   var distributed: DistributedRequest? { catalog.access?.request }
   var nodeID: String { catalog.access.map { ClusterNames.id(of: $0.node) } ?? ClusterNames.nodeID }
   var now: Int64 { engine.now }
-  /// Of a stopwatch, for what is shown and decides nothing.
+  /// The monotonic clock, used only for reported timings.
   var nanoseconds: UInt64 { engine.environment.time.monotonicNanoseconds }
 
-  /// What answers call `took`.
+  /// The elapsed time for a response's `took`.
   func milliseconds(since start: UInt64) -> JSON { .int((nanoseconds &- start) / 1_000_000) }
 
   func body() throws(SearchFault) -> JSON {
@@ -43,7 +43,7 @@ final class Call {
     return request.body
   }
 
-  /// Runs a handler, and refuses the URL parameters that it did not read.
+  /// Runs a handler, and rejects the URL parameters that it did not read.
   func run(_ handler: Router.Handler) throws(SearchFault) -> Response {
     try url.hint(.flag, "pretty", "human", "error_trace")
     // The engine applies these before and after the handler.
@@ -56,7 +56,7 @@ final class Call {
     return response
   }
 
-  /// Refuses the URL parameters and the body that have not been read. This precedes every change.
+  /// Rejects unread URL parameters and an unread body. This runs before every change.
   func finishReading() throws(SearchFault) {
     try url.refuseUnread()
     guard !isBodyRead, request.hasBody, try body() != .object([]) else { return }
@@ -65,43 +65,43 @@ final class Call {
         + "having a body")
   }
 
-  /// The time limits of a request to the master. A single node never waits for one, and a cluster
-  /// applies them in its ``RequestPlan``.
+  /// Accepts the timeouts of a request to the master. A single node never waits for one, and a
+  /// cluster applies them in its ``RequestPlan``.
   func acceptTimeouts() throws(SearchFault) {
     try url.hint(.duration, "timeout", "master_timeout", "cluster_manager_timeout")
   }
 
-  /// The options of a request about nodes, whose response has no settings.
+  /// Accepts the options of a request about nodes, whose response has no settings.
   func acceptNodeOptions() throws(SearchFault) {
     try url.hint(.duration, "timeout")
     try url.hint(.flag, "flat_settings")
   }
 
-  /// The options of a request that reads metadata.
+  /// Accepts the options of a request that reads metadata.
   func acceptLocal() throws(SearchFault) {
     try url.hint(.flag, "local")
     try url.hint(.duration, "master_timeout", "cluster_manager_timeout")
   }
 
-  /// Does something to all that is kept, and notes it for the log.
+  /// Applies a change to the catalog, and records it for the log.
   func change(_ change: SearchChange) throws(SearchFault) {
     try finishReading()
     try catalog.apply(change, now: now, context.budget)
     changes.append(change)
   }
 
-  /// Changes the metadata of an index, and notes it for the log.
+  /// Changes the metadata of an index, and records it for the log.
   func edit(_ index: SearchIndex, _ work: () throws(SearchFault) -> Void) throws(SearchFault) {
     try finishReading()
     try work()
     changes.append(.index(index.name, index.description))
   }
 
-  /// Whether a member of the answer is given, as far as `filter_path` says.
+  /// Whether `filter_path` allows a member of the response.
   func isShown(_ name: String) -> Bool {
     request.parameters["filter_path"].map { ResponseFilter($0).mayShow(name) } ?? true
   }
 
-  /// Notes what has been done already.
+  /// Records a change for the log that has already been applied.
   func note(_ change: SearchChange) { changes.append(change) }
 }

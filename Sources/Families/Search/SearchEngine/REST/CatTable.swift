@@ -1,7 +1,7 @@
 import EngineAPI
 import RegularExpressions
 
-/// Sizes as people read them: `1.2kb`.
+/// Human-readable sizes, such as `1.2kb`.
 enum ByteText {
   static func text(_ count: Int) -> String {
     var (value, unit) = (Double(count), "b")
@@ -13,14 +13,14 @@ enum ByteText {
   }
 }
 
-/// A table of texts in columns, for people.
+/// A human-readable table for the `_cat` APIs.
 struct CatTable {
   struct Column {
     var name: String
     var aliases: [String]
     var meaning: String
     var isHidden: Bool
-    /// Its cells are numbers of bytes.
+    /// Whether the column's cells are byte counts.
     var isSize: Bool
 
     init(

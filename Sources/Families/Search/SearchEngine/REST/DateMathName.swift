@@ -5,7 +5,7 @@ import EngineAPI
 ///
 /// **Source:** Elasticsearch, Date math support in index names.
 enum DateMathName {
-  /// - Returns: any other name as it is.
+  /// - Returns: the name unchanged if it has no date math.
   static func resolved(_ name: String, now: Int64) throws(SearchFault) -> String {
     guard name.utf8.first == UInt8(ascii: "<"), name.hasSuffix(">") else { return name }
     let inner = name.dropFirst().dropLast()

@@ -1,9 +1,9 @@
 import EngineAPI
 import RegularExpressions
 
-/// Which index a change goes to.
+/// Resolves the target index of a write.
 extension DocumentWriter {
-  /// The index to write to, after its checks.
+  /// Resolves and validates the index to write to.
   /// - Parameter options: receives the routing of an alias.
   func target(_ name: String, _ options: inout WriteOptions, id: String?) throws(SearchFault)
     -> SearchIndex
@@ -29,7 +29,7 @@ extension DocumentWriter {
         + "[[\(index.name)][0]]]", status: 503)
   }
 
-  /// The index that a name stands for. It is created if there is none, unless that is forbidden.
+  /// The index that a name resolves to. A missing index is created, unless that is forbidden.
   func target(_ given: String, _ options: WriteOptions) throws(SearchFault) -> SearchIndex {
     let name = try DateMathName.resolved(given, now: call.now)
     if !options.requiresAlias, let index = call.catalog.indices[name] { return try checked(index) }
@@ -70,14 +70,14 @@ extension DocumentWriter {
     return index
   }
 
-  /// - Throws: if nobody may write to it.
+  /// - Throws: if the index is closed or has a write block.
   private func checked(_ index: SearchIndex) throws(SearchFault) -> SearchIndex {
     guard !index.isClosed else { throw .closed(index.name) }
     try index.checkBlocks(for: .write)
     return index
   }
 
-  /// Whether there is an index to write to, or one may be made.
+  /// Checks that the write target exists or can be created automatically.
   func checkTarget(_ name: String) throws(SearchFault) {
     let isThere =
       call.catalog.indices[name] != nil || call.catalog.dataStream(name) != nil
@@ -111,12 +111,12 @@ extension DocumentWriter {
 }
 
 extension Catalog {
-  /// Indices that have another name, in order.
+  /// The indices that have an alias, sorted by name.
   func owners(ofAlias name: String) -> [SearchIndex] { aliasTable.owners(of: name) }
 
   func isAlias(_ name: String) -> Bool { !owners(ofAlias: name).isEmpty }
 
-  /// The index that takes what is written to another name; nil if none is named, or several are.
+  /// The write index of an alias; nil if it has none.
   func writeIndex(ofAlias name: String) -> SearchIndex? {
     let owners = owners(ofAlias: name)
     return aliasTable.writers(of: name).first
@@ -143,7 +143,7 @@ extension SearchIndex {
       index: name)
   }
 
-  /// A document, if it is on the shard that a routing value leads to.
+  /// Returns a document only if it is on the shard that the routing value selects.
   func routedDocument(_ id: String, routing: String?) -> StoredDocument? {
     documents[id].flatMap { isOnShard($0, of: routing) ? $0 : nil }
   }

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Changes to parts of documents.
+/// Partial and scripted updates.
 extension DocumentWriter {
-  /// - Returns: the outcome, and the new document if the request asks for it.
+  /// - Returns: the outcome, and the new document if the request includes it in the response.
   func update(_ update: UpdateRequest, id: String, in name: String, _ options: WriteOptions)
     throws(SearchFault) -> (WriteOutcome, JSON?)
   {
@@ -99,7 +99,7 @@ extension DocumentWriter {
     return (try map["_source"]?.json(call.context.budget) ?? source, map["op"]?.text ?? operation)
   }
 
-  /// Objects are merged, all else is replaced.
+  /// Merges objects recursively. Any other value is replaced.
   static func merged(_ old: JSON, _ part: JSON) -> JSON {
     guard old.isObject, part.isObject else { return part }
     var result = old

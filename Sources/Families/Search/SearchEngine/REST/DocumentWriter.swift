@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// Changes documents, one by one.
+/// Indexes, updates and deletes individual documents.
 struct DocumentWriter {
   let call: Call
-  /// Keeps the pipelines that it has read, for the other documents of the request.
+  /// Caches parsed pipelines for the other documents of the request.
   private let pipelines: IngestPipelines
 
-  /// Refuses the request if it has options that were not read.
+  /// Rejects the request if it has options that were not read.
   init(_ call: Call) throws(SearchFault) {
     try call.finishReading()
     self.call = call
@@ -15,8 +15,8 @@ struct DocumentWriter {
 
   // Versions.
 
-  /// The version that a change gives.
-  /// - Throws: `version_conflict_engine_exception` if somebody else was first.
+  /// Checks a write's concurrency conditions, and returns the new version.
+  /// - Throws: `version_conflict_engine_exception` if the document is not at the expected version.
   func version(
     _ id: String, _ current: StoredDocument?, _ index: SearchIndex, _ options: WriteOptions
   ) throws(SearchFault) -> Int64 {
@@ -56,9 +56,9 @@ struct DocumentWriter {
     return given
   }
 
-  // Changes.
+  // Writes.
 
-  /// - Parameter source: JSON as it was given.
+  /// - Parameter source: the raw JSON from the request.
   func put(_ source: [UInt8], id: String?, in name: String, _ options: WriteOptions)
     throws(SearchFault) -> WriteOutcome
   {
@@ -96,7 +96,7 @@ struct DocumentWriter {
           "Compressor detection can only be called on some xcontent bytes or compressed xcontent "
             + "bytes"))
     }
-    // Most have never heard of pipelines.
+    // Fast path: most requests use no ingest pipeline.
     if options.pipeline != nil || call.catalog.entries[IngestPipelines.kind]?.isEmpty == false {
       if pipelines.applies(to: name, options) {
         return try put(json, id: id, in: name, throughPipelines: options)
@@ -105,7 +105,7 @@ struct DocumentWriter {
     return try write(json, source, id: id, in: name, options)
   }
 
-  /// Keeps what pipelines make of a document.
+  /// Runs a document through its pipelines and stores the result.
   private func put(
     _ json: JSON, id: String?, in name: String, throughPipelines options: WriteOptions
   ) throws(SearchFault) -> WriteOutcome {
@@ -150,7 +150,7 @@ struct DocumentWriter {
     }
     let version = try version(id, current, index, options)
     if index.isInDataStream { try DataStream.checkTimestamp(of: json) }
-    // A document that is refused leaves no field behind.
+    // The mapping is updated only after parsing, so a rejected document adds no fields.
     let grown = try index.mapping.grown(by: json, doubleFields: options.doubleFields)
     let mapping = grown?.mapping ?? index.mapping
     let parsed = try DocumentParser.parse(json, id: id, mapping)
@@ -177,8 +177,8 @@ struct DocumentWriter {
       primaryTerm: index.primaryTerm(of: document))
   }
 
-  /// 20 letters, as Elasticsearch gives them, that no document of the index has: a seed may give
-  /// the same ones again.
+  /// Generates a 20-character ID, as Elasticsearch does. It checks that the ID is unused, because a
+  /// seed can repeat earlier ones.
   private func makeID(in index: SearchIndex?) -> String {
     while true {
       var bytes: [UInt8] = []
@@ -203,7 +203,7 @@ struct DocumentWriter {
     let index = try target(name, &options, id: id)
     let current = index.documents[id]
     if current != nil, index.routedDocument(id, routing: options.routing) == nil {
-      // The document is on another shard, and stays.
+      // The document is on another shard, so it is not deleted.
       return WriteOutcome(
         index: index.name, id: id, version: 1, sequenceNumber: index.nextSequenceNumber,
         result: "not_found")

@@ -1,7 +1,7 @@
 import EngineAPI
 import RegularExpressions
 
-/// Makes indices, with what templates say of their names.
+/// Creates indices, applying the templates that match their names.
 struct IndexMaker {
   let call: Call
 
@@ -26,7 +26,7 @@ struct IndexMaker {
     }
   }
 
-  /// - Throws: if something else has the name already.
+  /// - Throws: if an index, alias or data stream already has the name.
   private func checkFree(_ name: String) throws(SearchFault) {
     if call.catalog.indices[name] != nil {
       throw SearchFault(
@@ -45,7 +45,7 @@ struct IndexMaker {
     var settings = IndexSettings()
     var mappings: JSON?
     var aliases: [JSON.Member] = []
-    /// It was accepted earlier, perhaps with options that are now refused.
+    /// Whether the definition was accepted earlier, perhaps with options that are now rejected.
     var isStored = false
     /// The request's `wait_for_active_shards`.
     var activeShards: String?
@@ -75,13 +75,14 @@ struct IndexMaker {
     }
   }
 
-  /// What an index is to be like.
+  /// The merged settings, mapping and aliases of a new index.
   struct Outline {
     var settings = IndexSettings()
     var mapping: Mapping
     var aliases: [String: JSON] = [:]
 
-    /// - Parameter parts: of templates and of the request; later ones count more.
+    /// - Parameter parts: the definitions from templates and from the request. Later ones take
+    ///   precedence.
     init(_ parts: [Definition]) throws(SearchFault) {
       for part in parts { settings.merge(part.settings) }
       mapping = try Mapping(settings: MappingSettings(settings))
@@ -110,11 +111,11 @@ struct IndexMaker {
     }
   }
 
-  /// Checks everything about a new index, and changes nothing.
+  /// Validates a new index without changing anything.
   /// - Parameters:
   ///   - given: a name, which may have date math.
-  ///   - stream: the data stream that it is made for; templates are for that name.
-  ///   - standard: what templates may describe in another way; nil to apply no templates.
+  ///   - stream: the data stream that the index backs. Templates are matched against its name.
+  ///   - defaults: a base definition that templates may override; nil to apply no templates.
   func prepare(
     _ given: String, _ own: Definition, like stream: String? = nil,
     beneath standard: Definition? = Definition()
@@ -156,7 +157,7 @@ struct IndexMaker {
     return (name, empty.description)
   }
 
-  /// The settings that refer to shards and fields.
+  /// Validates the settings that refer to shards and fields.
   private static func checkLayout(of index: SearchIndex) throws(SearchFault) {
     let routingCount = index.settings.int("index.number_of_routing_shards", index.shardCount)
     guard routingCount >= index.shardCount, routingCount % index.shardCount == 0 else {
@@ -173,7 +174,7 @@ struct IndexMaker {
     }
   }
 
-  /// - Returns: the name, after date math.
+  /// - Returns: the index name, with date math resolved.
   @discardableResult
   func make(
     _ given: String, _ own: Definition = Definition(), like stream: String? = nil,
@@ -184,7 +185,8 @@ struct IndexMaker {
     return name
   }
 
-  /// One that no index has had, though all of them may be drawn from the same seed.
+  /// Generates a UUID that no index has used. The check is needed because a seed can repeat earlier
+  /// ones.
   private func makeUUID() -> String {
     while true {
       var bytes: [UInt8] = []
@@ -199,14 +201,14 @@ struct IndexMaker {
     (template["index_patterns"]?.names ?? []).contains { Glob($0).matches(name) }
   }
 
-  /// The most important of the templates that are made of parts.
+  /// The matching composable index template with the highest priority.
   func composableTemplate(for name: String) -> (name: String, template: JSON)? {
     call.catalog.templates("index_template", near: [name]).filter { Self.fits($0.value, name) }
       .max { ($0.value["priority"]?.int ?? 0, $0.key) < ($1.value["priority"]?.int ?? 0, $1.key) }
       .map { ($0.key, $0.value) }
   }
 
-  /// A template with the parts that it is composed of, the most important one last.
+  /// The definitions of a template's components and then its own, in increasing precedence.
   func parts(of template: JSON) -> [Definition] {
     let components = (template["composed_of"]?.list.compactMap(\.text) ?? []).compactMap {
       call.catalog.entries["component_template"]?[$0]?["template"]
@@ -214,7 +216,7 @@ struct IndexMaker {
     return (components + [template["template"]].compactMap { $0 }).map { Definition(stored: $0) }
   }
 
-  /// What templates add, the most important one last.
+  /// The definitions from the templates that apply to an index name, in increasing precedence.
   func templates(for name: String) -> [Definition] {
     if let template = composableTemplate(for: name)?.template { return parts(of: template) }
     return call.catalog.templates("template", near: [name]).filter { Self.fits($0.value, name) }

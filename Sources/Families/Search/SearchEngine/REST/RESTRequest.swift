@@ -12,7 +12,7 @@ package struct RESTRequest: Request {
     "a request must begin with GET, POST, PUT, DELETE or HEAD: GET /_search"
 
   var method: String
-  /// The parts of the path, decoded.
+  /// The percent-decoded path segments.
   var path: [String]
   var parameters: RequestParameters
   var body: [UInt8]
@@ -20,8 +20,8 @@ package struct RESTRequest: Request {
   package var serverAddress: String?
 
   /// - Parameters:
-  ///   - text: a request or a line of curl.
-  ///   - files: those that curl sends, by their names.
+  ///   - text: a console request or a curl command.
+  ///   - files: the files that the curl command uploads.
   init(_ text: [UInt8], _ files: [AttachedFiles.File] = []) throws(SearchFault) {
     let start = text.withUnsafeBufferPointer {
       min(ConsoleText.skipBlanks(in: $0, from: 0), $0.count)
@@ -71,7 +71,7 @@ package struct RESTRequest: Request {
     return words + [Array(serverAddress.utf8)]
   }
 
-  /// Path and parameters as a request line has them.
+  /// The path and query string, as in an HTTP request line.
   var target: String {
     func encoded(_ text: String) -> String { PercentText.encoded(text, keeping: "-.,*:") }
     let pairs = parameters.values.sorted { $0.key < $1.key }.map { name, value in
@@ -83,7 +83,7 @@ package struct RESTRequest: Request {
 
   private static func parts(of address: String) -> ([String], RequestParameters) {
     var address = ArraySlice(address.utf8)
-    // Whichever host is named, it is this one that answers.
+    // Ignore the scheme and host, because the request is always handled locally.
     for scheme in ["http://", "https://"] where address.starts(with: scheme.utf8) {
       address = address.dropFirst(scheme.utf8.count).drop { $0 != UInt8(ascii: "/") }
     }
@@ -94,17 +94,17 @@ package struct RESTRequest: Request {
     )
   }
 
-  /// Whether it names all documents that it is about, so that none has to be found.
+  /// Whether the request addresses documents by ID only, and so needs no search.
   var namesDocuments: Bool {
     if path.last == "_bulk" || path.last == "_import" { return true }
     guard path.count > 1, ["_doc", "_create", "_update"].contains(path[1]) else { return false }
-    // With types, searches have such a name in their way: `/products/_doc/_search`.
+    // Exclude typed searches, whose paths look similar: `/products/_doc/_search`.
     return path.count == 2 || path.last?.hasPrefix("_") == false
   }
 
   var hasBody: Bool { body.contains { !ASCII.isSpace($0) } }
 
-  /// - Returns: nil if there is none.
+  /// - Returns: nil if the request has no body.
   func json() throws(SearchFault) -> JSON? {
     guard hasBody else { return nil }
     do throws(JSON.SyntaxError) { return try ConsoleText.parse(body).json } catch {

@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// What stands behind the question mark of an address.
+/// The query string parameters of a URL.
 struct RequestParameters {
   private(set) var values: [String: String] = [:]
 
   init() {}
 
-  /// - Parameter text: `size=3&q=a%20b`
+  /// - Parameter text: a query string such as `size=3&q=a%20b`.
   init(_ text: ArraySlice<UInt8>) {
     for part in text.split(separator: UInt8(ascii: "&")) {
       let name = part.prefix { $0 != UInt8(ascii: "=") }
@@ -20,16 +20,16 @@ struct RequestParameters {
     set { values[name] = newValue }
   }
 
-  /// A name without a value is true.
+  /// Reads a Boolean parameter. A name without a value is true.
   func flag(_ name: String, _ standard: Bool = false) -> Bool {
     guard let value = values[name] else { return standard }
     return value != "false"
   }
 }
 
-/// Bytes of an address that are written with `%`.
+/// Percent-encoding for URLs.
 enum PercentText {
-  /// With all but letters, digits and a few marks in that form.
+  /// Percent-encodes every byte except ASCII word characters and `marks`.
   static func encoded(_ text: String, keeping marks: String = "-./") -> String {
     text.utf8.map { byte in
       ASCII.isWord(byte) || marks.utf8.contains(byte)

@@ -45,7 +45,7 @@ extension Router {
         missing.append(part)
       }
     }
-    // An index without any of them is left out.
+    // Omit indices that have none of the requested aliases.
     var members = indices.compactMap { index -> JSON.Member? in
       let own = index.aliases.keys.filter { shown.contains($0) }
       return own.isEmpty ? nil : .init(index.name, ["aliases": list(index, own.sorted())])

@@ -6,9 +6,9 @@ extension Router {
     ("POST,PUT /:index/:type/_bulk", bulk), ("POST /:index/_import", importDocuments),
   ]
 
-  /// What has been done so far, as the answer has it.
+  /// Builds the bulk response as the actions run.
   private struct BulkAnswer {
-    /// Nobody builds items that `filter_path` leaves out.
+    /// Whether `filter_path` keeps `items`. If not, they are not built.
     let isShown: Bool
     let refresh: RefreshPolicy
     var items: [UInt8] = []
@@ -34,7 +34,8 @@ extension Router {
       items += "\":".utf8
     }
 
-    /// - Parameter shards: as all items of an index have them.
+    /// - Parameter shards: the total number of shard copies, which is the same for all items of an
+    ///   index.
     mutating func add(_ action: String, _ outcome: WriteOutcome, shards: Int) {
       if outcome.index != last {
         touched.insert(outcome.index)
@@ -54,7 +55,7 @@ extension Router {
     }
   }
 
-  /// Many changes at once.
+  /// Handles `_bulk`, which runs many writes in one request.
   private static func bulk(_ call: Call) throws(SearchFault) -> Response {
     let beginning = call.nanoseconds
     let text = call.content()

@@ -20,7 +20,7 @@ extension Router {
     return Response(status: 200, contentType: "text/plain", body: Array(text.utf8))
   }
 
-  /// Time of day in UTC.
+  /// The current time as epoch seconds and as UTC time of day.
   static func clock(_ call: Call) -> (epoch: String, time: String) {
     let text = InstantText.text(ofMilliseconds: call.now)
     return ("\(call.now / 1000)", String(text.dropFirst(11).prefix(8)))

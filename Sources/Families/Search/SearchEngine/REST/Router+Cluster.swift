@@ -35,7 +35,7 @@ extension Router {
     func members(_ indices: [SearchIndex]) -> [JSON.Member] {
       let shards = indices.reduce(0) { $0 + $1.shardCount }
       let copies = indices.reduce(0) { $0 + $1.shardCount * $1.replicaCount }
-      // One node can't hold two copies.
+      // A single node cannot host replicas, so any replica makes the status yellow.
       return [
         .init("status", copies == 0 ? "green" : "yellow"),
         .init("active_primary_shards", .int(shards)), .init("active_shards", .int(shards)),
@@ -137,7 +137,7 @@ extension Router {
     return Response(status: 200, json)
   }
 
-  /// Tries a script out.
+  /// Handles `_scripts/painless/_execute`, which runs a script for testing.
   private static func executeScript(_ call: Call) throws(SearchFault) -> Response {
     let script = try Options.read(try call.body(), of: .object("painless_execute_request")) {
       (body) throws(SearchFault) in

@@ -1,7 +1,7 @@
 import EngineAPI
 import RegularExpressions
 
-/// Indices that take the place of others.
+/// Endpoints that create an index from an existing one, such as `_clone` and `_rollover`.
 extension Router {
   static let copyRoutes: [(String, Handler)] = [
     ("PUT,POST /:index/_clone/:target", clone), ("PUT,POST /:index/_shrink/:target", clone),
@@ -9,7 +9,7 @@ extension Router {
     ("POST /:index/_rollover/:target", rollOver), ("GET /_resolve/index/:name", resolve),
   ]
 
-  /// `_clone`, `_shrink` and `_split`.
+  /// Handles `_clone`, `_shrink` and `_split`.
   private static func clone(_ call: Call) throws(SearchFault) -> Response {
     try call.acceptTimeouts()
     let copies = try call.url.activeShards()
@@ -102,7 +102,7 @@ extension Router {
     }
   }
 
-  /// A new index for the same name, when the old one has become large or old.
+  /// Handles `_rollover`, which replaces a write index that has become too large or too old.
   private static func rollOver(_ call: Call) throws(SearchFault) -> Response {
     try call.acceptTimeouts()
     try acceptTypeless(call)
@@ -160,7 +160,7 @@ extension Router {
       "rollover target [\(target)] does not \(exists ? "point to a write index" : "exist")")
   }
 
-  /// `logs-000002` after `logs-000001`, or the name in the request. Date math is kept.
+  /// The name in the request, or else `logs-000002` after `logs-000001`. Date math is preserved.
   private static func nextName(after old: SearchIndex, _ call: Call) throws(SearchFault) -> String {
     if let target = call.arguments["target"] { return target }
     let name = old.settings["index.provided_name"]?.text ?? old.name

@@ -13,7 +13,7 @@ extension Router {
     ("GET,POST /_mget", getDocuments), ("GET,POST /:index/_mget", getDocuments),
   ]
 
-  /// The same with a type in the address, as it was done before there was one type only.
+  /// The legacy routes with a mapping type in the path.
   static let typedRoutes: [(String, Handler)] = [
     ("PUT,POST /:index/:type/:id", { (call) throws(SearchFault) in try put(call, operation: nil) }),
     ("POST /:index/:type", { (call) throws(SearchFault) in try put(call, operation: nil) }),
@@ -26,7 +26,7 @@ extension Router {
     ("DELETE /:index/:type/:id", delete), ("POST /:index/:type/:id/_update", update),
   ]
 
-  /// What stands at the end of every answer to a change.
+  /// The response body of a single-document write.
   static func written(_ outcome: WriteOutcome, _ call: Call, _ refresh: RefreshPolicy) -> JSON {
     var members: [JSON.Member] = [
       .init("_index", .string(outcome.index)),
@@ -55,7 +55,7 @@ extension Router {
   private static func put(_ call: Call, operation: String?) throws(SearchFault) -> Response {
     let (url, id) = (call.url, call.arguments["id"])
     var options = try WriteOptions(url: url)
-    // A document that gets its ID here is new.
+    // A document with a generated ID is always new.
     options.operation = operation ?? (id == nil ? "create" : "index")
     try options.readOperation(url)
     guard options.operation == operation ?? options.operation else {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Requests about searches and words, and searches that are asked for later.
+/// Term vectors, ranking evaluation and async search.
 extension Router {
   static let judgingRoutes: [(String, Handler)] = [
     ("GET,POST /:index/_termvectors", termVectors),
@@ -53,9 +53,10 @@ extension Router {
       try metric.run(requests, try call.searched(call.arguments["index"]), call))
   }
 
-  // Searches whose answers are kept.
+  // Async search.
 
-  /// It is over when it is answered, so there is nothing to come back for unless the request says.
+  /// Submits an async search. It always completes before responding, and its result is stored only
+  /// with `keep_on_completion`.
   private static func searchLater(_ call: Call) throws(SearchFault) -> Response {
     let request = try SearchRequest(try call.body(), SearchTransport(search: call.url))
     try call.url.hint(.duration, "wait_for_completion_timeout")
@@ -92,7 +93,7 @@ extension Router {
   }
 }
 
-/// Answers of searches that somebody will ask for; the oldest ones go first.
+/// The stored results of async searches. The oldest are evicted first.
 struct KeptSearches {
   private static let countMax = 64
 
@@ -117,7 +118,7 @@ struct KeptSearches {
 }
 
 extension JSON {
-  /// - Returns: nil if its time is over.
+  /// - Returns: nil if the result has expired.
   fileprivate func keptUntil(_ now: Int64) -> JSON? {
     Int64(self["expiration_time_in_millis"]?.int ?? 0) > now ? self : nil
   }

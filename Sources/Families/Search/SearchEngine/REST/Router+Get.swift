@@ -19,7 +19,7 @@ extension Router {
       source = try url.sourceFilter()
       refreshes = try url.flag("refresh") ?? false
       isRealtime = try url.flag("realtime") ?? true
-      // A cluster applies it in its request plan.
+      // A cluster applies `preference` in its request plan.
       try url.hint(.text, "preference")
     }
 

@@ -1,7 +1,8 @@
 import EngineAPI
 
 extension Router {
-  /// What `\import` sends. It writes all documents of a file, or none and reports which one failed.
+  /// Handles the request that `\import` sends. It writes all documents of a file, or else none and
+  /// reports which one failed.
   static func importDocuments(_ call: Call) throws(SearchFault) -> Response {
     let name = call.arguments["index"] ?? ""
     let items: [BulkLines.Item]
@@ -92,11 +93,11 @@ extension Router {
   }
 
   /// Restores the documents and mappings that writes changed, and deletes indices they created.
-  /// - Parameter descriptions: of all indices before the first write.
+  /// - Parameter descriptions: the metadata of all indices before the first write.
   private static func rollBack(
     _ outcomes: [WriteOutcome], to descriptions: [String: JSON], _ call: Call
   ) throws(SearchFault) {
-    // The first index of a new data stream stays, empty: the stream refers to it.
+    // The first index of a new data stream is kept, empty, because the stream refers to it.
     for (name, index) in call.catalog.indices.sorted(by: { $0.key < $1.key })
     where descriptions[name] == nil && !index.isInDataStream {
       try call.change(.deleted(name))
@@ -110,7 +111,7 @@ extension Router {
             index: index.name, id: id, routing: $0.routing, version: $0.version,
             sequenceNumber: next, source: $0.source)
         } ?? .removed(index: index.name, id: id, version: version, sequenceNumber: next)
-      // Without the budget, which may be the reason for the rollback.
+      // Apply the change without a budget, because exceeding it may have caused the rollback.
       try call.catalog.apply(change, now: call.now)
       call.note(change)
     }
@@ -123,7 +124,8 @@ extension Router {
     }
   }
 
-  /// An error that ends the import; a response with a status would count as its success.
+  /// An error that aborts the import. An ordinary error response would count as a successful
+  /// import.
   private static func importFault(_ error: SearchFault, _ words: String) -> SearchFault {
     SearchFault(EngineError(error.type, .usage, words))
   }

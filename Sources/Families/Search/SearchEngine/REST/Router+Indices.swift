@@ -195,7 +195,7 @@ extension Router {
 
   // Settings.
 
-  /// Which settings a response has, and in which form.
+  /// The selection and format of the settings in a response.
   private struct SettingsView {
     let isFlat: Bool
     let showsDefaults: Bool
@@ -223,7 +223,7 @@ extension Router {
     }
   }
 
-  /// - Parameter names: patterns with commas between them; nil and `_all` match everything.
+  /// - Parameter names: comma-separated patterns; nil and `_all` match everything.
   static func globs(_ names: String?) -> [Glob] {
     JSON.string(names ?? "*").names.map { Glob($0 == "_all" ? "*" : $0) }
   }

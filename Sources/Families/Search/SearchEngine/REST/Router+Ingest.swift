@@ -55,9 +55,9 @@ extension Router {
     return Response(status: 200, ["patterns": .object(members)])
   }
 
-  // Trying a pipeline out.
+  // Pipeline simulation.
 
-  /// Shows what a pipeline makes of documents, and keeps none.
+  /// Handles `_simulate`, which runs documents through a pipeline without storing them.
   private static func simulate(_ call: Call) throws(SearchFault) -> Response {
     let (given, documents) = try Options.read(try call.body(), of: .object("simulate")) {
       (body) throws(SearchFault) in (try body.object("pipeline"), try body.array("docs") ?? [])
@@ -103,7 +103,7 @@ extension Router {
         details: [.init("property_name", "_source")])
     }
     try options.unsupported("_if_seq_no", "_if_primary_term")
-    // A hit of a search can be pasted as it is.
+    // Accept these keys so that a search hit can be pasted unchanged.
     try options.hint(.text, "_type", "_score")
     var document = IngestDocument(
       source, index: try options.text("_index") ?? "_index", id: try options.text("_id") ?? "_id",
@@ -129,7 +129,7 @@ extension Router {
     ]
   }
 
-  /// What each processor has made of a document.
+  /// The result after each processor, for a verbose simulation.
   private static func steps(
     _ processors: [Processor], _ document: inout IngestDocument, _ pipelines: IngestPipelines
   ) throws(SearchFault) -> JSON {

@@ -79,7 +79,7 @@ extension Router {
     }
   }
 
-  /// A table as the request wants it.
+  /// Renders a result table in the requested format.
   private static func response(
     _ table: ESQLTable, _ request: TableRequest, _ call: Call,
     _ json: (_ columns: JSON, _ values: JSON) -> JSON
@@ -113,7 +113,7 @@ extension Router {
       body: ([table.columns.map(\.name)] + rows).flatMap(dialect.line))
   }
 
-  /// Cells in the middle of their columns, as the console shows them.
+  /// Renders a table as plain text with centered headers.
   private static func text(of table: ESQLTable) -> Response {
     let rows = [table.columns.map(\.name)] + table.rows.map { $0.map(\.text) }
     let widths = table.columns.indices.map { column in

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What keeps indices in order, and what they are made of.
+/// Index maintenance and statistics endpoints.
 extension Router {
   static let upkeepRoutes: [(String, Handler)] = [
     ("GET,POST /_refresh", refreshAll), ("GET,POST /:index/_refresh", refreshAll),
@@ -37,7 +37,7 @@ extension Router {
     return Response(status: 200, ["_shards": shards(indices, .refresh)])
   }
 
-  /// Every write is durable already.
+  /// Handles `_flush`, which has nothing to sync because every write is already durable.
   private static func flush(_ call: Call) throws(SearchFault) -> Response {
     let (forces, waits) = (try call.url.flag("force"), try call.url.flag("wait_if_ongoing"))
     if forces == true, waits == false {
@@ -46,7 +46,7 @@ extension Router {
     return Response(status: 200, ["_shards": shards(try openIndices(call))])
   }
 
-  /// There are no caches.
+  /// Handles `_cache/clear`, which does nothing because Loupe has no caches.
   private static func clearCache(_ call: Call) throws(SearchFault) -> Response {
     try call.url.hint(.flag, "query", "request", "fielddata")
     try call.url.hint(.text, "fields")
@@ -175,7 +175,7 @@ extension Router {
   private static func recovery(_ call: Call) throws(SearchFault) -> Response {
     try call.url.hint(.flag, "detailed")
     let indices = try call.namedIndices(or: .init(closed: true))
-    // Recovery ends before the first request.
+    // Recovery finishes before the first request, so none is ever active.
     let members = (try call.url.flag("active_only") == true ? [] : indices).map { index in
       let shards = (0..<index.shardCount).map { number -> JSON in
         ["id": .int(number), "type": "EMPTY_STORE", "stage": "DONE", "primary": true]

@@ -1,4 +1,4 @@
-/// What Elasticsearch answers and this family does not: each says so by its name.
+/// Elasticsearch endpoints that Loupe does not support. The error names the endpoint.
 extension Router {
   private static let missing: [String: String] = [
     "_snapshot": "\\save writes all data to a folder", "_knn_search": "the query [knn]",
@@ -15,7 +15,7 @@ extension Router {
     "_reload_search_analyzers", "_tasks",
   ]
 
-  /// - Returns: nil for what Elasticsearch does not know either.
+  /// - Returns: nil if the endpoint is not a known Elasticsearch endpoint either.
   static func missing(_ request: RESTRequest) -> SearchFault? {
     let name = request.path.first { missing[$0] != nil || otherMissing.contains($0) }
     guard let name else { return nil }

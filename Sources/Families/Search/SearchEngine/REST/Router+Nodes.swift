@@ -5,7 +5,7 @@ extension Router {
   private struct NodeInfo {
     var id: String
     var name: String
-    /// `host:port`
+    /// The node's `host:port`.
     var address: String
     var isMaster: Bool
     var isLocal: Bool
@@ -22,7 +22,7 @@ extension Router {
     }
   }
 
-  /// The words in place of a node's name that select every node.
+  /// The words that select every node when they appear instead of a node name.
   private static let allNodes = [
     "_all", "*", "http", "info", "settings", "os", "process", "jvm", "plugins", "ingest",
     "thread_pool", "transport", "indices", "aggregations",

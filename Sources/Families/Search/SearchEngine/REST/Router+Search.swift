@@ -31,7 +31,7 @@ extension Router {
     } catch { throw error.ofSearch }
   }
 
-  /// `_msearch` and `_msearch/template`.
+  /// Handles `_msearch` and `_msearch/template`.
   private static func searchSeveral(_ call: Call) throws(SearchFault) -> Response {
     let beginning = call.nanoseconds
     var shared = SearchTransport()
@@ -118,7 +118,7 @@ extension Router {
     } catch { throw error.ofSearch }
   }
 
-  // Page by page.
+  // Scrolls and points in time.
 
   private static func scroll(_ call: Call) throws(SearchFault) -> Response {
     let (named, keepAlive) = (try call.url.text("scroll_id"), try call.url.text("scroll"))
@@ -181,7 +181,7 @@ extension Router {
     return closeCursors(ids, call)
   }
 
-  // About queries.
+  // Query inspection.
 
   private static func explain(_ call: Call) throws(SearchFault) -> Response {
     let (name, id) = (call.arguments["index"] ?? "", call.arguments["id"] ?? "")
@@ -314,7 +314,7 @@ extension Router {
     return ["indices": .array(indices.map { .string($0.index.name) }), "fields": .object(fields)]
   }
 
-  // How a text is cut.
+  // Handles `_analyze`, which shows how text is tokenized.
 
   private static func analyze(_ call: Call) throws(SearchFault) -> Response {
     let body = try call.body()

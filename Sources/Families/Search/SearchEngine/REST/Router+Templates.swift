@@ -15,7 +15,7 @@ extension Router {
     ("DELETE /_component_template/:name", deleteTemplates),
   ]
 
-  /// `template`, `index_template` or `component_template`.
+  /// The template kind in the path: `template`, `index_template` or `component_template`.
   private static func kind(_ call: Call) -> String { String(call.request.path[0].dropFirst()) }
 
   private static func patterns(_ template: JSON) -> [String] {
@@ -194,7 +194,7 @@ extension Router {
     return Response(status: status, .object([.init(kind + "s", .array(list))]))
   }
 
-  // What a template would give.
+  // Template simulation.
 
   /// - Returns: the template in the body, if there is one.
   private static func proposed(_ call: Call) throws(SearchFault) -> JSON? {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Finds what answers a request, by its method and path.
+/// Finds the handler for a request by its method and path.
 struct Router: Sendable {
   typealias Handler = @Sendable (Call) throws(SearchFault) -> Response
 
@@ -10,7 +10,7 @@ struct Router: Sendable {
     var handler: Handler
   }
 
-  /// By the number of parts of their paths.
+  /// The routes, keyed by their number of path segments.
   private var routes: [Int: [Route]] = [:]
 
   static let shared = Router(
@@ -22,7 +22,8 @@ struct Router: Sendable {
   /// The routes that take precedence on a node of a cluster.
   static let clustered = Router(clusterStatusRoutes + clusterCatRoutes)
 
-  /// - Parameter list: `GET,POST /:index/_search`, and what answers it; the first that fits counts.
+  /// - Parameter list: patterns such as `GET,POST /:index/_search`, with their handlers. The first
+  ///   match wins.
   private init(_ list: [(String, Handler)]) {
     for (text, handler) in list {
       let sides = text.split(separator: " ")
@@ -34,7 +35,7 @@ struct Router: Sendable {
     }
   }
 
-  /// Paths of all routes, for completion.
+  /// The endpoint names in all routes, for tab completion.
   var paths: [String] {
     Set(
       routes.values.joined().flatMap { route in
@@ -44,7 +45,7 @@ struct Router: Sendable {
   }
 
   func find(_ request: RESTRequest) -> (Handler, [String: String])? {
-    // HEAD asks whether GET would find something.
+    // A HEAD request falls back to the GET route.
     for method in request.method == "HEAD" ? ["HEAD", "GET"] : [request.method] {
       for route in routes[request.path.count] ?? [] where route.methods.contains(method) {
         if let arguments = Self.match(route.pattern, request.path) {
@@ -57,7 +58,7 @@ struct Router: Sendable {
 
   private static func match(_ pattern: [String], _ path: [String]) -> [String: String]? {
     for (part, name) in zip(pattern, path) {
-      // Names of indices and types don't begin like commands.
+      // Index and type names cannot start with an underscore, as endpoints do.
       let fits =
         part == name || part == ":index" && (!name.hasPrefix("_") || name == "_all")
         || part == ":type" && !name.hasPrefix("_")
@@ -73,7 +74,7 @@ struct Router: Sendable {
   }
 }
 
-/// What clients ask for and one process has one of.
+/// The cluster and node names that are reported to clients.
 enum ClusterNames {
   static let cluster = "loupe"
   static let node = "loupe"

@@ -8,7 +8,7 @@ struct UpdateRequest {
   var isDocumentUpsert = false
   var isScriptedUpsert = false
   var detectsNoop = true
-  /// Which parts of the new source the response has; nil for none.
+  /// The filter for the updated source in the response; nil to omit the source.
   var source: JSON?
 
   /// - Parameters:

@@ -63,7 +63,7 @@ struct WriteOptions {
     operation = name.lowercased()
   }
 
-  /// Refuses conditions that are incomplete or contradict each other.
+  /// Rejects conditions that are incomplete or contradict each other.
   func validate(id: String?) throws(SearchFault) {
     if let sequenceNumber, sequenceNumber < 0 {
       throw .illegalArgument("sequence numbers must be non negative. got [\(sequenceNumber)].")
@@ -165,10 +165,10 @@ struct WriteOutcome {
   var index: String
   var id: String
   var version: Int64
-  /// Negative for what a pipeline has dropped.
+  /// The write's sequence number; negative if a pipeline dropped the document.
   var sequenceNumber: Int64
   var result: String
-  /// What the write replaced or deleted.
+  /// The document that the write replaced or deleted.
   var previous: StoredDocument?
   var primaryTerm = 1
   /// How many shard copies have the write, and how many failed to store it.

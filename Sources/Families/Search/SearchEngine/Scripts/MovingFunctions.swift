@@ -1,4 +1,4 @@
-/// What the scripts of `moving_fn` ask of a window of values.
+/// The window functions that `moving_fn` scripts can call.
 ///
 /// **Source:** Elasticsearch, MovingFunctions.
 enum MovingFunctions {
@@ -17,7 +17,7 @@ enum MovingFunctions {
       let squares = values.map { ($0 - average) * ($0 - average) }
       return .double((Aggregator.sum(squares) / count).squareRoot())
     case "linearWeightedAvg":
-      // All weights begin with one more, there as here.
+      // The total weight starts at 1 instead of 0, as in Elasticsearch.
       let weights = values.indices.reduce(1) { $0 + Double($1 + 1) }
       let sum = values.enumerated().reduce(0) { $0 + $1.element * Double($1.offset + 1) }
       return .double(values.isEmpty ? .nan : sum / weights)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A script of a request: Painless, as far as documents and scores need it.
+/// A compiled script, in the subset of Painless that updates and scoring need.
 final class Script {
   static let lengthMax = 65_535
 
@@ -14,8 +14,8 @@ final class Script {
   private var runCount = 0
 
   /// - Parameters:
-  ///   - json: a text, or `{"source": …, "params": …}`.
-  ///   - budget: nil where nothing can stop it but its steps.
+  ///   - json: the source as a string, or `{"source": …, "params": …}`.
+  ///   - budget: nil if only the step limit applies.
   init(
     _ json: JSON, _ budget: StatementBudget?, stepCountMax: Int = 1_000_000,
     stored: (String) -> JSON? = { _ in nil }
@@ -60,14 +60,14 @@ final class Script {
   }
 
   /// - Parameters:
-  ///   - more: stands beside the parameters of the request.
-  ///   - emitted: takes the values of a field that is computed.
+  ///   - more: parameters in addition to those of the request.
+  ///   - emitted: collects the values that a runtime field emits.
   @discardableResult
   func run(
     _ variables: [String: ScriptValue], parameters more: ScriptMap? = nil,
     emitting emitted: ScriptList? = nil
   ) throws(SearchFault) -> ScriptValue {
-    // Short runs count no steps worth asking after, but there may be a million of them.
+    // A short run takes too few steps to trigger a budget check, but there may be millions of runs.
     runCount += 1
     if runCount % 64 == 0, let budget { try PlanRunner.poll(budget, taking: 1 << 14) }
     var variables = variables

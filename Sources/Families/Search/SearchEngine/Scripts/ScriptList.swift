@@ -1,6 +1,6 @@
 import Core
 
-/// A collection of a script: a list, a set, or a view of a map.
+/// A collection in a script: a list, a set, or a view of a map.
 ///
 /// Invariants:
 /// 1. A set has no two equal elements.
@@ -9,7 +9,7 @@ import Core
 final class ScriptList {
   enum Kind {
     case list
-    /// By the buckets of Java's hash table, then as they were added.
+    /// Ordered by Java's hash bucket, then by insertion.
     case hashSet
     case linkedSet
     case treeSet
@@ -30,16 +30,16 @@ final class ScriptList {
   /// For a `subList`, the range that it shows of a list, and that list's version at the last read.
   private var window: (list: ScriptList, range: Range<Int>, version: Int)?
   let kind: Kind
-  /// The map of a view.
+  /// The map that this collection is a view of.
   var viewed: ScriptMap?
   private var bucketCount = 16
 
   init(_ values: [ScriptValue] = []) { (kind, self.values) = (.list, values) }
 
-  /// - Parameter kind: not that of a set.
+  /// - Parameter kind: any kind except a set.
   init(_ kind: Kind, values: [ScriptValue]) { (self.kind, self.values) = (kind, values) }
 
-  /// - Parameter expectedCount: of a collection that is about to be copied.
+  /// - Parameter expectedCount: the size of a collection that is about to be copied.
   init(_ kind: Kind, expectedCount: Int = 0) {
     values = []
     self.kind = kind
@@ -82,7 +82,7 @@ final class ScriptList {
   }
   var isSet: Bool { kind != .list && kind != .values && isCollection }
 
-  /// Makes a view show what its map or list holds now.
+  /// Synchronizes a view with the current contents of its map or list.
   func update() {
     if let (list, range, version) = window, version != list.version {
       window = nil

@@ -1,17 +1,17 @@
 import Core
 
-/// A map of a script. It stores each key as a string, its *name*.
+/// A map in a script. It stores each key as a string, its *name*.
 final class ScriptMap {
-  /// Building ``places`` costs about as much as this many scans.
+  /// Building ``positions`` costs about as much as this many scans.
   private static let scanCountMax = 16
 
   private var storage: [(name: String, value: ScriptValue)]
   /// The position of each key; nil while lookups scan the entries.
   private var places: [String: Int]?
   private var scanCount = 0
-  /// A `TreeMap`: keys are in order. In other maps they stay as they were added.
+  /// Whether the map is a `TreeMap` with sorted keys. Other maps keep insertion order.
   var isSorted = false
-  /// Finds what is not there yet, when it is asked for: scripts read few fields of a document.
+  /// Loads a missing entry on demand, because scripts read only a few fields of a document.
   private let find: ((String) -> ScriptValue?)?
 
   init(

@@ -6,7 +6,7 @@ import EngineAPI
 /// Each is selected by its name and its number of arguments, so no argument is ignored. All return
 /// nil if there is no such method, or if it can't take the arguments.
 enum ScriptMethods {
-  /// How large the result of a string's method may become, in bytes.
+  /// An estimate of the size of a string method's result, in bytes.
   static func size(of name: String, on text: String, _ arguments: [ScriptValue]) -> Int {
     switch name {
     case "replace": text.utf8.count * max(1, arguments.last?.text.utf8.count ?? 1)

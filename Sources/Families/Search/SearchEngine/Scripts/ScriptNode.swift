@@ -13,13 +13,14 @@ indirect enum ScriptNode {
   case match(ScriptNode, Pattern)
   case isInstance(ScriptNode, String)
   case choice(ScriptNode, ScriptNode, ScriptNode)
-  /// With the operator before `=`, empty for none, and the numeric type of a variable.
+  /// An assignment, with its compound operator (empty for plain `=`) and the variable's numeric
+  /// type.
   case assign(ScriptNode, String, ScriptNode, type: String?)
   case cast(String, ScriptNode)
-  /// `i++`, whose value is the one from before.
+  /// `i++` or `i--`, which evaluates to the old value.
   case step(ScriptNode, String)
   case construct(String, ScriptNode?)
-  /// `new int[3]`, with the value of its elements.
+  /// `new int[3]`, with the initial value of its elements.
   case array(count: ScriptNode, ScriptValue)
   // Statements.
   case declare(String, ScriptNode?)
@@ -37,7 +38,7 @@ indirect enum ScriptNode {
 
 /// A function that a script declares, or a lambda.
 struct ScriptFunction {
-  /// With the types that arguments are converted to.
+  /// The parameters, with the types that arguments are converted to.
   let parameters: [(name: String, type: String?)]
   let body: ScriptNode
   var resultType: String?
@@ -45,7 +46,7 @@ struct ScriptFunction {
 
 /// An object of a script that contains no list or map.
 indirect enum ScriptObject {
-  /// It sees the variables of the code that calls it, since Painless cannot return a lambda.
+  /// A lambda. It uses the variables of its caller, which works because Painless cannot return one.
   case lambda(ScriptFunction)
   /// `String::length`, `this::twice`
   case reference(type: String, name: String)

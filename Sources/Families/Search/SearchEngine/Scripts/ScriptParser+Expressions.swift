@@ -128,7 +128,7 @@ extension ScriptParser {
     return nodes
   }
 
-  /// An array is a list.
+  /// Parses a `new` expression. An array is represented as a list.
   private mutating func construction() throws(SearchFault) -> ScriptNode {
     let type = try name()
     if skip("[") {

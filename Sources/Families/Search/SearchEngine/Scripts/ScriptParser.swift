@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Parses Painless. Types are not checked: those of numeric variables only convert their values.
+/// Parses Painless. Types are not checked: a numeric variable's type only converts its values.
 struct ScriptParser {
   enum Token: Equatable {
     case name(String), number(String), text(String), sign(String), end
@@ -12,11 +12,11 @@ struct ScriptParser {
   private var tokens: [Token]
   var place = 0
   var depth = 0
-  /// The number of operators in the statement so far that contain the expression before them.
+  /// The number of chained operators in the current statement, which limits the expression depth.
   private var linkCount = 0
   /// The declared types of numeric variables.
   var numericTypes: [String: String] = [:]
-  /// By name and number of parameters: `twice/1`.
+  /// The declared functions, keyed by name and arity: `twice/1`.
   private(set) var functions: [String: ScriptFunction] = [:]
   private let source: String
 
@@ -46,7 +46,7 @@ struct ScriptParser {
 
   func fault(_ reason: String) -> SearchFault { Self.fault(source, reason) }
 
-  /// Running a script recurses as deep as its expressions.
+  /// Counts a chained operator against the limit, because evaluating expressions is recursive.
   mutating func link() throws(SearchFault) {
     linkCount += 1
     guard linkCount <= 500 else { throw fault("a statement with more than 500 operators") }
@@ -220,7 +220,7 @@ struct ScriptParser {
     return .attempt(body, handlers)
   }
 
-  /// Declarations or an expression.
+  /// Parses variable declarations or an expression statement.
   private mutating func simple() throws(SearchFault) -> ScriptNode {
     guard let type = declaredType() else { return try expression() }
     var declarations: [ScriptNode] = []

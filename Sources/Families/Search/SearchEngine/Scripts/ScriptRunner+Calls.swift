@@ -14,7 +14,7 @@ extension ScriptRunner {
     case limit = "painless_error"
   }
 
-  /// `number_format_exception` for `NumberFormatException`.
+  /// Converts `NumberFormatException` to `number_format_exception`.
   static func errorType(of className: String) -> String {
     className.enumerated().map {
       $1.isUppercase && $0 > 0 ? "_" + $1.lowercased() : $1.lowercased()
@@ -52,7 +52,7 @@ extension ScriptRunner {
       return try call(function, values)
     }
     if name == "emit", let emitted {
-      // Two numbers are a point.
+      // Two numbers form a geo point.
       emitted.values +=
         values.count == 2 ? [.string("\(values[0].text),\(values[1].text)")] : values.map(\.plain)
       return .null
@@ -222,7 +222,7 @@ extension ScriptRunner {
     }
   }
 
-  /// A field, or the getter that it is short for.
+  /// Reads a field, or calls the getter that the field name abbreviates.
   mutating func member(_ name: String, of owner: ScriptValue) throws(SearchFault) -> ScriptValue {
     switch (owner, name) {
     case (.map(let map), _): return map.value(name)
@@ -291,7 +291,7 @@ extension ScriptValue {
     }
   }
 
-  /// Methods take a long as they take an int, and a char as they take a string.
+  /// The value as a method argument, where a long is treated as an int and a char as a string.
   var plainNumber: ScriptValue {
     if case .char = self { plain } else { integer.map { .int($0) } ?? self }
   }

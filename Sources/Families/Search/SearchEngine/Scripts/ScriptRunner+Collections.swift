@@ -70,7 +70,7 @@ extension ScriptRunner {
     }
   }
 
-  /// Charges new elements, and the array if it has to grow for them.
+  /// Charges the budget for new elements, and for growing the array if necessary.
   private mutating func reserve(_ count: Int, in list: ScriptList) throws(SearchFault) {
     let total = list.values.count + count
     try take(
@@ -200,7 +200,7 @@ extension ScriptRunner {
       return .list(
         ScriptList(name == "keySet" ? .keys : name == "values" ? .values : .entries, of: map))
     case (_, 0):
-      // Objects such as `token` are maps here, and have getters there.
+      // Objects such as `token` are maps in Loupe, but have getters in Elasticsearch.
       let field = name.dropFirst(name.hasPrefix("get") ? 3 : name.hasPrefix("is") ? 2 : name.count)
       return field.isEmpty ? nil : map[field.prefix(1).lowercased() + field.dropFirst()]
     default: return try iterate(name, map, key, arguments)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Patterns that a script has used: each is read once.
+/// A cache of a script's compiled patterns.
 final class ScriptPatterns {
   fileprivate var groks: [String: GrokPattern] = [:]
   fileprivate var dissections: [String: DissectPattern] = [:]
@@ -18,8 +18,8 @@ final class ScriptPatterns {
 }
 
 extension ScriptRunner {
-  /// `grok('%{IP:client}').extract(text)?.client`, and the same with `dissect`.
-  /// - Returns: nil if a call is something else.
+  /// Evaluates `grok('%{IP:client}').extract(text)?.client`, or the same with `dissect`.
+  /// - Returns: nil for any other call.
   mutating func extraction(_ owner: ScriptNode, _ name: String, _ arguments: [ScriptValue])
     throws(SearchFault) -> ScriptValue?
   {

@@ -138,7 +138,8 @@ extension ScriptRunner {
       }
     case ("f", .double(let number)):
       let count = precision ?? 6
-      // Java rounds the decimal digits half up, and the next double is just beyond a half.
+      // Java rounds decimal digits half up. Using the next larger double moves a tie just above the
+      // half.
       let isExact = number.magnitude * Math.pow(10, Double(count)) < 1e14 && number != 0
       return try DecimalPattern(
         whole + (count > 0 ? "." : "") + String(repeating: "0", count: count)

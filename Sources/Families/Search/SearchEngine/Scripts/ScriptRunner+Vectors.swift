@@ -1,5 +1,5 @@
 extension ScriptRunner {
-  /// Functions that compare a vector of the request with a document's:
+  /// Vector functions that compare a query vector with a document's, as in
   /// `cosineSimilarity(params.vector, 'embedding') + 1.0`.
   /// - Returns: nil if there is no such function.
   mutating func vectorFunction(_ name: String, _ arguments: [ScriptValue]) throws(SearchFault)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Runs a script's statements.
+/// The interpreter for a script's statements.
 struct ScriptRunner {
   enum Leaving { case none, answer, loop, round }
 
@@ -37,7 +37,8 @@ struct ScriptRunner {
       details: [.init("script", .string(source)), .init("lang", "painless")])
   }
 
-  /// Counts a step, or more for what is large: a script neither runs nor grows without an end.
+  /// Counts a step against the limit, plus extra steps for large allocations, which bounds both run
+  /// time and memory.
   mutating func take(sizeBytes: Int = 0) throws(SearchFault) {
     steps += 1 + sizeBytes / 256
     guard steps < stepCountMax else {
@@ -53,7 +54,7 @@ struct ScriptRunner {
 
   func poll() throws(SearchFault) { try poll(taking: 0) }
 
-  /// A value as a string. That of a collection may be far larger than the collection.
+  /// Converts a value to a string, which for a collection may be far larger than the collection.
   func text(of value: ScriptValue) throws(SearchFault) -> String {
     value.isContainer ? try value.json(budget).javaText : value.text
   }
@@ -144,7 +145,8 @@ struct ScriptRunner {
     }
   }
 
-  /// A name that is no variable is a class. A field may well hold the string "Math".
+  /// A capitalized name that is not a variable is a class name. This is decided from syntax,
+  /// because a field may hold the string "Math".
   private func className(_ node: ScriptNode) -> String? {
     guard case .variable(let name) = node, name.first?.isUppercase == true, variables[name] == nil
     else { return nil }

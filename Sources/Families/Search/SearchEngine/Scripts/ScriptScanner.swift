@@ -1,4 +1,4 @@
-/// Cuts a script into names, numbers, texts and signs.
+/// Splits a script into identifiers, numbers, strings and symbols.
 struct ScriptScanner {
   private static let signs = [
     ">>>=", ">>>", "<<=", ">>=", "===", "==~", "=~", "!==", "&&", "||", "==", "!=", "<=", ">=",
@@ -17,7 +17,7 @@ struct ScriptScanner {
     text = Array(source.unicodeScalars)
   }
 
-  /// - Returns: nil at the end.
+  /// - Returns: nil at the end of the source.
   mutating func next() throws(SearchFault) -> ScriptParser.Token? {
     Self.skipBlanks(in: text, at: &place)
     guard place < text.count else { return nil }
@@ -68,7 +68,7 @@ struct ScriptScanner {
     return result
   }
 
-  /// Skips whitespace and comments, which scripts and ES|QL write alike.
+  /// Skips whitespace and comments, whose syntax is the same in scripts and ES|QL.
   static func skipBlanks(in text: [Unicode.Scalar], at place: inout Int) {
     while place < text.count {
       if text[place].properties.isWhitespace {
@@ -120,7 +120,7 @@ struct ScriptScanner {
       place = exponent.startIndex
       digits += take(while: Self.isDigit)
     }
-    // `10L`
+    // A type suffix, as in `10L`.
     if place < text.count, "LlDdFf".unicodeScalars.contains(text[place]) {
       if "DdFf".unicodeScalars.contains(text[place]), Int64(digits) != nil { digits += ".0" }
       if "Ll".unicodeScalars.contains(text[place]) { digits += "L" }

@@ -11,14 +11,14 @@ struct ScriptTime {
   /// A local date or time is stored as if it were in UTC.
   var moment: Instant
   var zone = TimeZone.utc
-  /// A doc value, whose `dayOfWeek` is a number.
+  /// Whether the value came from doc values, in which case `dayOfWeek` is a number.
   var isDocumentValue = false
 
   static let classes: Set<String> = [
     "ZonedDateTime", "Instant", "LocalDate", "LocalDateTime", "DateTimeFormatter", "TextStyle",
     "Locale", "ChronoUnit", "ZoneId", "ZoneOffset", "DayOfWeek", "Month",
   ]
-  /// The locales whose rules are known here.
+  /// The supported locales.
   static let englishLocales: Set<String> = ["ROOT", "ENGLISH", "US", "UK"]
   static let milliseconds: [String: Int64] = [
     "WEEKS": 604_800_000, "DAYS": 86_400_000, "HOURS": 3_600_000, "MINUTES": 60_000,
@@ -49,7 +49,7 @@ struct ScriptTime {
       kind, Instant(seconds: seconds, nanoseconds: kind == .date ? 0 : local.nanoseconds), zone)
   }
 
-  /// As Java's `toString` writes it.
+  /// The value formatted like Java's `toString`.
   var text: String { text(hasSeconds: kind == .instant, hasRegion: true) }
 
   private func text(hasSeconds: Bool, hasRegion: Bool) -> String {
@@ -144,7 +144,7 @@ struct ScriptTime {
     return .string(time.text(hasSeconds: true, hasRegion: pattern != "ISO_OFFSET_DATE_TIME"))
   }
 
-  /// Days and longer units move the local time, and shorter ones the instant.
+  /// Adds a duration. Days and longer units shift the local time, and shorter ones the instant.
   private func moved(by count: Int64, _ unit: String) -> ScriptValue? {
     let units: [String: CalendarUnit] = [
       "DAYS": .day, "WEEKS": .week, "MONTHS": .month, "YEARS": .year,
@@ -186,7 +186,7 @@ struct ScriptTime {
       kind, local: ScriptTime(kind: kind, moment: moment, zone: zone ?? .utc).local, .utc)
   }
 
-  /// A static method.
+  /// Calls a static method.
   static func call(_ name: String, ofClass type: String, _ arguments: [ScriptValue]) -> ScriptValue?
   {
     let first = arguments.first ?? .null
@@ -226,7 +226,7 @@ struct ScriptTime {
     }
   }
 
-  /// A method of a unit, a day, a month or a formatter.
+  /// Calls a method of a unit, a day, a month or a formatter.
   static func call(_ name: String, onConstant text: String, _ arguments: [ScriptValue])
     -> ScriptValue?
   {

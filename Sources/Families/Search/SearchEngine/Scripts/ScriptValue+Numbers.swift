@@ -53,7 +53,7 @@ extension ScriptValue {
     }
   }
 
-  /// The names of its class and of the classes and interfaces above it, except `Object`.
+  /// The names of the value's class, superclasses and interfaces, except `Object`.
   var classes: [String] {
     switch self {
     case .null: []

@@ -2,7 +2,7 @@ import DataFormats
 import DateTime
 import EngineAPI
 
-/// A value of a script. Lists and maps are shared, so that a script can change a document.
+/// A value in a script. Lists and maps are references, so that a script can change a document.
 enum ScriptValue {
   case null
   case bool(Bool)
@@ -11,10 +11,10 @@ enum ScriptValue {
   /// A `long` of any size, whose arithmetic does not wrap at 32 bits.
   case long(Int64)
   case double(Double)
-  /// A number that neither of them holds, as it was written.
+  /// A number that fits neither a `long` nor a `double`, kept as its original text.
   case large(String)
   case string(String)
-  /// A number in arithmetic, and otherwise a string.
+  /// A `char`, which acts as a number in arithmetic and as a string otherwise.
   case char(Unicode.Scalar)
   case date(Instant)
   case list(ScriptList)
@@ -43,8 +43,8 @@ enum ScriptValue {
     }
   }
 
-  /// - Throws: if it is in itself, or is too large because parts of it are in many places.
-  /// - Parameter budget: is asked for the memory that the text of the result takes.
+  /// - Throws: if the value contains itself, or is too large once shared parts are expanded.
+  /// - Parameter budget: is charged for the memory of the serialized result.
   func json(_ budget: StatementBudget? = nil) throws(SearchFault) -> JSON {
     var left = Self.partCountMax
     let json = try json(depth: 0, &left)
@@ -142,7 +142,7 @@ enum ScriptValue {
     return equal(a, b, depth: 0, &left)
   }
 
-  /// The order of a map's entries and of a set's elements does not count.
+  /// Compares two values, ignoring the order of map entries and set elements.
   private static func equal(_ a: ScriptValue, _ b: ScriptValue, depth: Int, _ left: inout Int)
     -> Bool
   {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `_analyze`: shows the tokens that an analyzer makes of texts.
+/// The `_analyze` endpoint, which shows the tokens that an analyzer produces.
 struct AnalyzeAction {
   private let registry: AnalysisRegistry
   private let index: SearchIndex?
@@ -41,7 +41,7 @@ private struct AnalyzeRequest {
     explains = try options.flag("explain") ?? false
     attributes = (try options.texts("attributes") ?? []).map { $0.lowercased() }
     analyzer = try Self.analyzer(options, registry, index)
-    // Built-in analyzers get their gap from an index.
+    // Built-in analyzers get their position gap only from an index.
     positionGap = index != nil || analyzer.isCustom && !explains ? analyzer.positionGap : 0
     meter = AnalysisMeter(budget)
   }
@@ -178,9 +178,9 @@ private struct AnalyzeRequest {
   }
 }
 
-/// Offsets as Java counts them, of offsets in UTF-8.
+/// Converts UTF-8 offsets to the UTF-16 offsets that Java uses.
 struct TextOffsets {
-  /// Nil where both are the same.
+  /// The UTF-16 offset for each byte offset; nil if they are equal.
   private let offsets: [Int]?
 
   init(_ text: String) {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Why a document has its score, part by part.
+/// A breakdown of a document's score.
 struct Explanation: Equatable {
   var value: Float
   var description: String

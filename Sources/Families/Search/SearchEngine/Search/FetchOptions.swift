@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// What each hit shows. A search, `inner_hits` and `top_hits` all have these options.
+/// The options that select the contents of each hit. Searches, `inner_hits` and `top_hits` share
+/// them.
 struct FetchOptions {
   /// An entry of `fields` or `docvalue_fields`.
   struct FieldRequest {
@@ -107,7 +108,7 @@ struct InnerHitsRequest {
   let keys: [SortKey]
   let fetch: FetchOptions
 
-  /// - Returns: nil for nil.
+  /// - Returns: nil if `json` is nil.
   init?(_ json: JSON?, _ context: SearchContext) throws(SearchFault) {
     guard let json else { return nil }
     (name, from, size, keys, fetch) = try Options.read(json, of: .object("inner_hits")) {

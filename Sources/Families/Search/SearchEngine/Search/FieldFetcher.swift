@@ -104,7 +104,7 @@ struct FieldFetcher {
     }
   }
 
-  /// The values that a field has indexed, taken from the source and written in its own form.
+  /// A field's indexed values, read from the source and formatted for the field's type.
   private func values(of field: Field, in source: JSON, _ index: SearchIndex, format: String?)
     throws(SearchFault) -> [JSON]
   {
@@ -162,7 +162,7 @@ struct FieldFetcher {
 }
 
 extension Mapping {
-  /// The paths in a source whose values a field indexes: its own, and those that `copy_to` it.
+  /// The source paths whose values a field indexes: its own, and those of fields that `copy_to` it.
   func sourcePaths(of field: Field) -> [[String]] {
     let own = sourcePath(of: field)
     let name = own.joined(separator: ".")

@@ -9,7 +9,7 @@ struct HitCollector {
   /// Only hits that come after this one are collected.
   private let after: Hit?
   private let context: SearchContext
-  /// A script can fail, so it runs for every match.
+  /// Whether a sort key is a script. A script can fail, so it runs for every match.
   private let hasScript: Bool
 
   init(target: Int, _ sorters: [SortReader], after: Hit? = nil, _ context: SearchContext) {
@@ -18,7 +18,7 @@ struct HitCollector {
     hasScript = sorters.contains { if case .script = $0.key.subject { true } else { false } }
   }
 
-  /// Segments must be added in their order.
+  /// Adds a segment's matches. Segments must be added in order.
   /// - Parameter reader: the position of the segment among those of the index.
   func add(_ matches: Matches, in segment: Segment, reader: Int, to top: inout TopHits)
     throws(SearchFault)

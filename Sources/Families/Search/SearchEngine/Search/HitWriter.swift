@@ -2,7 +2,7 @@ import EngineAPI
 
 /// The fetch phase: turns hits into their JSON.
 final class HitWriter {
-  /// One part of a query in one segment.
+  /// Identifies one part of a query in one segment.
   private struct Place: Hashable {
     var part: Int
     var target: Int
@@ -40,7 +40,7 @@ final class HitWriter {
       options.readsSource ? (try? JSON(parsing: document.source)) ?? .object([]) : .object([])
     let object = segment.nested.isEmpty ? nil : segment.nested[hit.document]
     let path = object?.path.split(separator: ".").map(String.init) ?? []
-    // An object is placed at its path, so that its fields have their full names.
+    // Wrap a nested object in its path, so that its fields have their full names.
     let own = object.map { object in
       let value = Self.values(whole, path[...]).filter(\.isObject).dropFirst(object.offset).first
       return path.reversed().reduce(value ?? .object([])) { .object([.init($1, $0)]) }
@@ -239,8 +239,8 @@ final class HitWriter {
     return contents(json, path).filter { $0 != .null }.flatMap(flattened)
   }
 
-  /// What stands at a path in each of the objects there: a value, or an array as it is written. A
-  /// key with dots stands for several steps of the path.
+  /// The raw values at a path, without flattening the final arrays. A dotted key can match several
+  /// steps of the path.
   static func contents(_ json: JSON, _ path: ArraySlice<String>) -> [JSON] {
     guard !path.isEmpty else { return [json] }
     if case .array(let elements) = json { return elements.flatMap { contents($0, path) } }

@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// Texts with gaps: `{"term": {"user": "{{name}}"}}`, in searches and ingest processors.
+/// A Mustache template such as `{"term": {"user": "{{name}}"}}`, for searches and ingest
+/// processors.
 ///
 /// **Source:** mustache(5); Elasticsearch, Search templates, for `toJson` and `join`.
 struct MustacheTemplate {
@@ -16,7 +17,7 @@ struct MustacheTemplate {
   var sizeBytesMax = 16 << 20
   /// How an array or an object is rendered.
   var collectionText: (JSON) -> String = { $0.serialized() }
-  /// Finds a name that no section or parameter has.
+  /// Resolves a name that is not in any section or parameter.
   var outerValue: (String) -> JSON? = { _ in nil }
 
   init(_ source: String) throws(SearchFault) {
@@ -24,7 +25,7 @@ struct MustacheTemplate {
     var texts = source.components(separatedBy: "{{")[...]
     if let first = texts.popFirst() { parts.append(.text(first)) }
     for text in texts {
-      // `{{{name}}}` has a brace more at both ends.
+      // `{{{name}}}` has an extra brace at each end.
       let isTriple = text.hasPrefix("{")
       let sides = text.components(separatedBy: isTriple ? "}}}" : "}}")
       guard sides.count > 1 else { throw Self.fault("Improperly closed variable", source) }
@@ -61,7 +62,7 @@ struct MustacheTemplate {
         + "[mustache]", cause: SearchFault("mustache_exception", reason))
   }
 
-  /// What a template has given so far: it may not grow, nor go on, without an end.
+  /// The rendered output so far, with a limit on its size and on the work done.
   private struct Output {
     private(set) var text = ""
     let sizeBytesMax: Int
@@ -70,7 +71,7 @@ struct MustacheTemplate {
     init(sizeBytesMax: Int) { self.sizeBytesMax = sizeBytesMax }
 
     mutating func add(_ part: String) throws(SearchFault) {
-      // What gives nothing takes time, too.
+      // Charge a fixed overhead, because empty parts also take time.
       usedBytes += part.utf8.count + 16
       guard usedBytes < sizeBytesMax else {
         throw SearchFault(
@@ -126,9 +127,9 @@ struct MustacheTemplate {
     }
   }
 
-  /// `{{#toJson}}names{{/toJson}}`, `{{#join delimiter=';'}}names{{/join delimiter=';'}}`,
-  /// `{{#url}}{{host}}/{{page}}{{/url}}`
-  /// - Returns: nil for a section that is none of them.
+  /// Renders a built-in function: `{{#toJson}}names{{/toJson}}`, `{{#join
+  /// delimiter=';'}}names{{/join delimiter=';'}}` or `{{#url}}{{host}}/{{page}}{{/url}}`.
+  /// - Returns: nil if the section is not one of these functions.
   private func function(_ name: String, _ inner: [Part], _ scopes: [JSON])
     throws(SearchFault) -> String?
   {
@@ -150,7 +151,7 @@ struct MustacheTemplate {
         .joined(separator: marks.count > 1 ? marks[1] : ","))
   }
 
-  /// As it stands in a text of JSON.
+  /// Escapes text for use inside a JSON string.
   private func escaped(_ text: String) -> String {
     guard escapes else { return text }
     return String(decoding: JSON.string(text).bytes.dropFirst().dropLast(), as: UTF8.self)
@@ -165,7 +166,7 @@ extension Router {
     ("GET,POST /_render/template/:id", renderTemplate),
   ]
 
-  /// The search request that a template and its parameters make.
+  /// Renders a search template with its parameters into a search request.
   static func rendered(template body: JSON, _ call: Call) throws(SearchFault) -> JSON {
     try Options.read(body, of: .object("search_template")) { (options) throws(SearchFault) in
       var source = options.json("source") ?? options.json("inline")
