@@ -1,10 +1,10 @@
 import Samples
 
-/// An index of documents whose texts are worth searching.
+/// Generates a sample index for full-text search.
 struct SearchSample: SampleWriter {
   private func quoted(_ text: String) -> String { "\"\(text)\"" }
 
-  /// One request for all of them, after which they are found.
+  /// Creates the index and loads all documents in one bulk request that also refreshes.
   private func script(
     _ index: String, _ fields: String, _ documents: [(id: Int, body: String)], _ contents: String,
     _ question: String

@@ -4,17 +4,17 @@ import RemoteClient
 import StreamEngine
 import TLS
 
-/// The client's side of Kafka's protocol: frames to whichever broker a request is for. What the
-/// frames hold is the family's business.
+/// The client side of Kafka's protocol. It routes each frame to the right broker; the stream family
+/// encodes the contents.
 ///
 /// **Source:** Kafka's protocol guide, "Headers" and "SASL Authentication Sequence".
 final class KafkaClient: ProtocolClient {
-  /// Keys and versions of SaslHandshake and SaslAuthenticate.
+  /// The API keys and versions of SaslHandshake and SaslAuthenticate.
   private static let handshake: [UInt8] = [0, 17, 0, 1]
   private static let authentication: [UInt8] = [0, 36, 0, 0]
 
   private let dialer: Dialer
-  /// To the broker that the address names.
+  /// The connection to the bootstrap broker.
   let wire: Wire
   private var others: [ServerAddress.Place: Wire] = [:]
   let product = "Kafka"
@@ -25,7 +25,7 @@ final class KafkaClient: ProtocolClient {
   }
 
   private static func logIn(_ wire: Wire, _ dialer: Dialer) throws(EngineError) {
-    // ApiVersions, which a broker answers before anybody has logged in.
+    // Send ApiVersions, which a broker accepts before authentication.
     _ = try exchange([0, 18, 0, 0], [], over: wire, dialer)
     guard let user = dialer.address.user else { return }
     let mechanism = dialer.settings.mechanism ?? "PLAIN"
@@ -64,8 +64,8 @@ final class KafkaClient: ProtocolClient {
     return response.bytes("token")
   }
 
-  /// - Parameter words: the broker, or nothing for any; key and version; the fields. Or `pause`
-  ///   and the number of earlier retries, which waits and returns whether to try again.
+  /// - Parameter words: the broker (empty for any), the API key and version, and the fields.
+  ///   Alternatively `pause` and the retry count, which backs off and returns whether to retry.
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     if words.count == 2, words[0].text == "pause" {
       return .value(.boolean(try dialer.pause(afterRetries: Int(words[1].text) ?? 0)))
@@ -79,7 +79,7 @@ final class KafkaClient: ProtocolClient {
     guard !broker.isEmpty, let place = ServerAddress.Place(broker[...], usualPort: wire.place.port),
       place != wire.place
     else { return wire }
-    // Brokers end connections that are idle.
+    // Brokers close idle connections, so check a cached one before reusing it.
     if let known = others[place], (try? known.hasInput()) == false { return known }
     let made: Wire
     do throws(EngineError) {
@@ -94,7 +94,8 @@ final class KafkaClient: ProtocolClient {
     return made
   }
 
-  /// One request is under way at a time, so all have the same number.
+  /// Sends a request and reads its response. Only one is in flight, so the correlation ID is
+  /// constant.
   private static func exchange(
     _ kind: [UInt8], _ fields: [UInt8], over wire: Wire, _ dialer: Dialer
   )

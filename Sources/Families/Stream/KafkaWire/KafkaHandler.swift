@@ -5,8 +5,8 @@ import Workbench
 
 /// The server side of Kafka's protocol. Responses are sent in the order of the requests.
 ///
-///     frame ──► session ──► engine ──► answer
-///                             └─► "nothing new": held back until there is, or time is over
+///     frame ──► session ──► engine ──► response
+///                             └─► no new records: delayed until some arrive or the wait expires
 ///
 /// Consumers poll continuously. A fetch that finds no records waits in the handler, so that the
 /// engine stays free for other requests.
@@ -17,12 +17,12 @@ final class KafkaHandler: ProtocolHandler {
   private unowned let connection: Connection
   private var session: ClientSession?
   private var held: HeldAnswer?
-  /// Of the request in progress. Its response repeats it.
+  /// The correlation ID of the request in progress, which its response echoes.
   private var correlationID: Int32 = 0
   /// After version 0 of SaslHandshake, the client sends its token in a frame without a header.
   private var expectsRawToken = false
 
-  /// An answer that waits for a better one.
+  /// A fetch response that is delayed in case more records arrive.
   private struct HeldAnswer {
     var request: KafkaRequest
     var answer: [UInt8]
@@ -67,7 +67,7 @@ final class KafkaHandler: ProtocolHandler {
     do throws(EngineError) {
       if request.name == "SaslAuthenticate" { try logIn(token: request.fields.bytes("token")) }
       let session = try openSession()
-      // `\fault` and `\clients` know topics by name.
+      // `\fault` and `\clients` identify topics by name, not by ID.
       let request = request.namingTopics(in: session.session.prompting as? any TopicDirectory)
       expectsRawToken = request.precedesRawToken
       session.run(request: request) { [unowned self] answer in
@@ -79,8 +79,9 @@ final class KafkaHandler: ProtocolHandler {
     } catch { connection.end() }
   }
 
-  /// A name says which copy is meant, as a database does elsewhere. An email address does not.
-  /// - Parameter token: of SASL PLAIN: `authorization ID ∅ user name ∅ password`.
+  /// Selects the database copy that the user name specifies, as a database name does in other
+  /// protocols. An email address selects none.
+  /// - Parameter token: a SASL PLAIN token: `authorization ID ∅ user name ∅ password`.
   private func logIn(token: [UInt8]) throws(EngineError) {
     let parts = token.split(separator: 0, omittingEmptySubsequences: false)
     let login = Login(parts.count == 3 ? String(decoding: parts[1], as: UTF8.self) : "")
@@ -111,7 +112,7 @@ final class KafkaHandler: ProtocolHandler {
       client.wakeMilliseconds = until
     // With acks=0, this makes a producer refresh its metadata.
     case .reply(.integer): connection.end()
-    // A producer that wants no answer.
+    // A produce request with acks=0 gets no response.
     default: break
     }
   }
@@ -122,7 +123,7 @@ final class KafkaHandler: ProtocolHandler {
     connection.output += answer
   }
 
-  /// It is the same request still, for whoever counts them.
+  /// Reruns a delayed request without counting it as a new one.
   private func askAgain(_ request: KafkaRequest) {
     do throws(EngineError) {
       guard let outcome = try session?.session.peek(request: request) else {
@@ -139,7 +140,7 @@ final class KafkaHandler: ProtocolHandler {
     (self.held, client.wakeMilliseconds) = (nil, nil)
     if isOver { return write(held.answer) }
     askAgain(held.request)
-    // The time goes on from where it began.
+    // Keep the original deadline if the response is delayed again.
     guard self.held != nil else { return }
     self.held?.untilMilliseconds = held.untilMilliseconds
     client.wakeMilliseconds = held.untilMilliseconds

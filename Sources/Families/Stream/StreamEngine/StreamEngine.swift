@@ -1,21 +1,21 @@
 import EngineAPI
 import Storage
 
-/// The stream engine: a broker, and the producers and consumers that sessions are.
+/// The stream engine: one broker, with sessions that act as producers and consumers.
 ///
 ///     session ─► command ─► producer ─► broker ─► partitions
 ///                       └─► consumer ◄── group ◄────┘
-///                                        queries ◄──┘  read what has come, and write on
+///                                        queries ◄──┘  read new records and write results
 final class StreamEngine: Engine {
   let environment: Environment
   let broker: Broker
-  /// Draws the parts of names that tell members apart, and partitions for records without a key.
+  /// Generates member ID suffixes and chooses partitions for records without a key.
   var random: SeededRandom
   var events = EventQueue()
   private(set) var sessions: [StreamSession] = []
-  /// Polls that wait for records, first come, first served.
+  /// Polls that are waiting for records, in FIFO order.
   var waits: [PollWait] = []
-  /// A group has come a step further since waits were looked at.
+  /// Whether a group's rebalance has advanced since the waiting polls were last checked.
   var hasRegrouped = false
   private(set) lazy var queries = QueryRunner(self)
 
@@ -23,7 +23,7 @@ final class StreamEngine: Engine {
     self.environment = environment
     broker = try Broker(environment)
     random = environment.random(for: "stream")
-    // What a query had not taken yet when the last process ended.
+    // Process the records that queries had not consumed when the previous process exited.
     if !broker.definitions.isEmpty { queries.goOn() }
   }
 
@@ -42,7 +42,7 @@ final class StreamEngine: Engine {
     sessions.removeAll { $0 === session }
   }
 
-  /// The consumer that is a member of a group, if its session is open.
+  /// Returns the consumer with a group member ID, if its session is open.
   func consumer(_ memberID: String, of group: String) -> Consumer? {
     for session in sessions {
       if let consumer = session.consumers[group], consumer.memberID == memberID { return consumer }
@@ -50,7 +50,8 @@ final class StreamEngine: Engine {
     return nil
   }
 
-  /// Whether this engine keeps the groups. In a cluster the gateway does, if it has a coordinator.
+  /// Whether this engine is the group coordinator. In a cluster that is the gateway, if it has a
+  /// coordinator.
   var coordinatesGroups: Bool { broker.member == nil && broker.offsetsLog?.isLeader == true }
 
   private var coordinatesTransactions: Bool {
@@ -63,12 +64,12 @@ final class StreamEngine: Engine {
     wakeQueries()
   }
 
-  /// Makes the next ``settleStatement()`` run the queries.
+  /// Makes the next ``finishStatement()`` run the queries.
   func wakeQueries() {
     if let log = broker.offsetsLog { broker.grown.insert(log.place) }
   }
 
-  /// What follows from a statement, or from time having passed: queries go on, waits end.
+  /// Runs after a statement or a clock advance: resumes the queries and serves the waiting polls.
   func settleStatement() {
     if !broker.grown.isEmpty, !broker.definitions.isEmpty, coordinatesGroups,
       broker.gateway?.needsQueryReload != true
@@ -82,7 +83,7 @@ final class StreamEngine: Engine {
   }
 }
 
-/// What the shell asks of the engine between statements.
+/// The hooks that the shell calls between statements.
 extension StreamEngine {
   func advance() throws(EngineError) {
     guard let deadline = nextDeadlineMilliseconds, deadline <= now else { return }
@@ -128,8 +129,8 @@ extension StreamEngine {
 
   var recovery: any Snapshot { broker.recovery }
 
-  /// A short log is read again at the next start; a long one, and what went past it, goes to the
-  /// files.
+  /// Closes the engine. A short WAL is replayed at the next start; a long one, or any write that
+  /// bypassed it, triggers a checkpoint.
   func close() throws(EngineError) {
     do throws(StorageError) {
       try broker.heal()
@@ -163,7 +164,8 @@ extension StreamEngine {
 
   var changeCount: Int? { broker.changeCount }
 
-  /// The members of groups are in memory only: a process that ends takes its consumers with it.
+  /// Statements that restore group membership, which is held only in memory and lost when the
+  /// process exits.
   var preamble: [String]? {
     let state = savedGroups
     let hasMembers = broker.groups.sorted.contains { !$0.members.isEmpty || $0.state != .empty }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Kafka 3.7 in one process: the `stream` family.
+/// The `stream` family: an in-process implementation of Kafka 3.7.
 public let streamEngineFamily = Family(
   streamNames, system: "Kafka 3.7",
   summary: "partitioned logs with consumer groups and transactions",

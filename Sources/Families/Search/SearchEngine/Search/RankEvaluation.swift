@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// Measures searches by documents that people have judged: `_rank_eval`.
+/// Evaluates search quality against documents with relevance ratings: `_rank_eval`.
 struct RankEvaluation {
-  /// What a search gave, with what its documents are worth.
+  /// The ratings of one search's hits, and all ratings given for that search.
   private struct Outcome {
-    /// Nil for a document that nobody has judged.
+    /// The rating of each hit, in rank order; nil for an unrated document.
     var ratings: [Int?]
     var judged: [Int]
   }
@@ -118,6 +118,8 @@ struct RankEvaluation {
     }
   }
 
+  /// Discounted cumulative gain (DCG).
+  ///
   /// **Source:** Järvelin, Kekäläinen, "Cumulated Gain-Based Evaluation of IR Techniques".
   private func gain(_ outcome: Outcome) -> (Double, JSON) {
     func sum(_ ratings: [Int]) -> Double {
@@ -142,7 +144,9 @@ struct RankEvaluation {
     )
   }
 
-  /// **Source:** Chapelle and others, "Expected Reciprocal Rank for Graded Relevance".
+  /// Expected reciprocal rank (ERR).
+  ///
+  /// **Source:** Chapelle et al., "Expected Reciprocal Rank for Graded Relevance".
   private func expectedRank(_ outcome: Outcome) throws(SearchFault) -> (Double, JSON) {
     guard let most = relevanceMax, most > 0 else {
       throw .illegalArgument("Required [maximum_relevance]")

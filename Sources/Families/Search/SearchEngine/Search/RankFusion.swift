@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Puts the hits of several searches into one order by the places that they have in each.
+/// Reciprocal rank fusion (RRF): merges the hits of several searches by their rank in each.
 ///
-///     score = Σ 1 / (constant + place)
+///     score = Σ 1 / (constant + rank)
 ///
 /// **Source:** Cormack, Clarke, Büttcher, "Reciprocal Rank Fusion outperforms Condorcet and
 /// individual Rank Learning Methods".
@@ -11,7 +11,7 @@ struct RankFusion {
   private let constant: Int
   private let windowSize: Int
 
-  /// - Parameter options: `rank_constant`, `rank_window_size`.
+  /// - Parameter json: the options `rank_constant` and `rank_window_size`.
   init(_ queries: [JSON], _ json: JSON, size: Int) throws(SearchFault) {
     self.queries = queries
     let name = json["window_size"] == nil ? "rank_window_size" : "window_size"
@@ -33,17 +33,17 @@ struct RankFusion {
     }
   }
 
-  /// What finds whatever one of the searches finds.
+  /// A query that matches every document that any of the fused queries matches.
   var union: JSON {
     ["bool": ["should": .array(queries), "minimum_should_match": 1]]
   }
 
-  /// What a request says of all searches in it.
+  /// The request options that apply to each of the fused searches.
   private static let shared = [
     "runtime_mappings", "post_filter", "slice", "indices_boost", "min_score",
   ]
 
-  /// - Parameter body: of the whole request.
+  /// - Parameter body: the body of the whole search request.
   func hits(
     _ body: JSON, _ indices: [ResolvedIndex], _ context: SearchContext, views: [[SegmentReader]]
   ) throws(SearchFault) -> [Hit] {

@@ -2,10 +2,11 @@ import EngineAPI
 
 /// Rewrites `retriever`, `knn`, `sub_searches` and `rank` as queries.
 enum Retriever {
-  /// The body without those keys. With rank fusion, also its queries and its options.
+  /// The request body without those four keys. With rank fusion, also the fused queries and
+  /// options.
   typealias Rewritten = (body: JSON, fused: [JSON], options: JSON)
 
-  /// Options of a `standard` retriever that apply to the whole search if it is the only one.
+  /// Options of a `standard` retriever that apply to the whole search if it is the only retriever.
   private static let searchOptions = [
     "sort", "min_score", "collapse", "search_after", "terminate_after",
   ]

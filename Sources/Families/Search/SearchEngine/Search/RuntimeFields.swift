@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Fields that are computed when somebody searches: by a script, or from what documents have under
-/// their names.
+/// Runtime fields, which are computed at search time by a script or from the `_source` field of the
+/// same name.
 ///
-///     "runtime": {"day": {"type": "keyword", "script": …}} ─► a column beside those of a segment
+///     "runtime": {"day": {"type": "keyword", "script": …}} ─► an extra column in each segment
 ///
-/// Queries, sorting and aggregations see them as any other.
+/// Queries, sorts and aggregations treat them like any other field.
 struct RuntimeFields {
   private static let types: Set<String> = [
     "boolean", "composite", "date", "double", "geo_point", "ip", "keyword", "long",
@@ -14,7 +14,8 @@ struct RuntimeFields {
   private struct Source {
     let name: String
     let script: Script?
-    /// With the names by which a script gives several values at once; nil for the only one.
+    /// The computed fields. `key` is the name under which a composite script emits the value; it is
+    /// nil for a single field.
     let fields: [(key: String?, field: Field)]
   }
 
@@ -22,7 +23,7 @@ struct RuntimeFields {
   private let budget: StatementBudget
   let mapping: Mapping
 
-  /// - Parameter own: those of the request; they count more than the mapping's.
+  /// - Parameter own: the request's runtime fields, which override those in the mapping.
   /// - Returns: nil if there are none.
   init?(_ index: SearchIndex, _ own: JSON?, _ context: SearchContext) throws(SearchFault) {
     var definitions = index.mapping.description["runtime"] ?? .object([])
@@ -48,7 +49,7 @@ struct RuntimeFields {
   }
 
   static func check(_ definitions: JSON) throws(SearchFault) {
-    // Null takes a field away.
+    // A null definition removes the field.
     for member in definitions.members where member.value != .null {
       let type = member.value["type"]?.text
       guard let type, types.contains(type) else {
@@ -61,7 +62,7 @@ struct RuntimeFields {
     }
   }
 
-  /// As mappings describe them.
+  /// Converts a runtime field definition to mapping entries, one per subfield of a composite.
   private static func descriptions(_ member: JSON.Member) -> [JSON.Member] {
     guard member.value["type"]?.text == "composite" else {
       var description = member.value.without("script")
@@ -75,14 +76,14 @@ struct RuntimeFields {
     }
   }
 
-  /// An index and its segments with these fields.
+  /// Returns the index and its segment readers with the runtime fields added.
   func view(of index: SearchIndex, _ readers: [SegmentReader]) throws(SearchFault)
     -> (SearchIndex, [SegmentReader])
   {
     let view = SearchIndex(index, seenWith: mapping)
     var readers = readers
     for place in readers.indices {
-      // Later ones may read earlier ones.
+      // A runtime field may read the fields computed before it.
       for source in sources {
         readers[place].replace(
           source.fields.map(\.field.name), with: try columns(of: source, readers[place], view))
@@ -158,7 +159,7 @@ struct RuntimeFields {
 }
 
 extension Field {
-  /// In the description of a field that a search computes.
+  /// The mapping parameter that marks a runtime field.
   static let computedMark = "_computed"
 
   var isComputed: Bool { parameters[Self.computedMark]?.bool ?? false }

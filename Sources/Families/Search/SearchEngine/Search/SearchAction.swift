@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A search from its request to its answer.
+/// Executes a search request and builds its response.
 struct SearchAction {
   let call: Call
 
@@ -43,7 +43,7 @@ struct SearchAction {
     return .object([.init("_scroll_id", .string(id))] + json.members)
   }
 
-  /// The next page of a search.
+  /// Returns the next page of a scroll.
   func goOn(_ id: String, keepAlive text: String?, showsTotalAsNumber: Bool) throws(SearchFault)
     -> JSON
   {
@@ -61,7 +61,7 @@ struct SearchAction {
     call.catalog.indices[resolved.index.name] === resolved.index
   }
 
-  /// What is kept of a search; indices that are deleted take it along.
+  /// Looks up a scroll or point-in-time context. It is gone once all its indices are deleted.
   private func cursor(_ id: String) throws(SearchFault) -> Cursor {
     guard let cursor = call.engine.cursors[id],
       cursor.indices.isEmpty || cursor.indices.contains(where: isThere)
@@ -143,7 +143,7 @@ struct SearchAction {
     return (.object(answer), page)
   }
 
-  /// The members before `hits`.
+  /// The response members that precede `hits`.
   private func head(_ runner: SearchRunner, _ indices: [ResolvedIndex]) throws(SearchFault) -> [JSON
     .Member]
   {
@@ -159,7 +159,7 @@ struct SearchAction {
       members.append(.init("num_reduce_phases", .int(phaseCount)))
     }
     if count > transport.unfilteredShardCountMax ?? 128 {
-      // One shard is always searched, to give the response its form.
+      // At least one shard is always searched, so that the response is well formed.
       shards.set("skipped", .int(min(count - 1, try runner.unmatchableShardCount())))
     }
     return members + [.init("_shards", shards)]
@@ -208,7 +208,7 @@ struct SearchAction {
     }
   }
 
-  /// Searches the group that a hit stands for.
+  /// Runs the `inner_hits` searches on the collapsed group that a hit represents.
   private func expand(
     _ hit: Hit, _ groups: [JSON.Member], _ runner: SearchRunner, _ indices: [ResolvedIndex],
     _ views: [[SegmentReader]]
@@ -229,8 +229,8 @@ struct SearchAction {
 }
 
 extension SearchRunner {
-  /// The shards that Elasticsearch's pre-filter phase skips: those of the indices in which a
-  /// required date range matches nothing, unless something needs every document.
+  /// Counts the shards that Elasticsearch's pre-filter phase would skip: those of indices in which
+  /// a required date range matches nothing, unless the request needs every document.
   fileprivate func unmatchableShardCount() throws(SearchFault) -> Int {
     let needsAll = request.aggregations?.members.contains {
       $0.value["global"] != nil || $0.value["terms"]?["min_doc_count"]?.int == 0

@@ -26,7 +26,7 @@ struct SearchRequest {
   private(set) var sort: JSON?
   private(set) var after: [JSON]?
   private(set) var scoreMin: Float?
-  /// How many hits are counted; nil for all of them, -1 for none.
+  /// `track_total_hits`: the maximum number of hits to count; nil for all, -1 for none.
   private(set) var countedMax: Int? = 10_000
   /// `terminate_after`: how many documents each shard collects; nil for all.
   private(set) var collectedMax: Int?
@@ -40,9 +40,9 @@ struct SearchRequest {
   private(set) var suggest: JSON?
   private(set) var isProfiled = false
   private(set) var fetch = FetchOptions()
-  /// Searches whose hits are put into one order; nil for one search.
+  /// The rank fusion that merges several searches; nil for a single search.
   private(set) var fusion: RankFusion?
-  /// The options that only a URL has.
+  /// The options that can be given only in the URL.
   private(set) var transport = SearchTransport()
 
   init(_ json: JSON?, _ transport: SearchTransport = SearchTransport()) throws(SearchFault) {
@@ -77,7 +77,7 @@ struct SearchRequest {
     postFilter = try options.object("post_filter")
     scoreMin = try options.float("min_score")
     runtimeFields = try options.object("runtime_mappings")
-    // A search always runs to its end, and then reports `timed_out: false`.
+    // A search always runs to completion and reports `timed_out: false`.
     try options.hint(.duration, "timeout")
     try options.hint(.texts, "stats")
     _ = try options.nested("ext") { _ in }
@@ -179,7 +179,7 @@ struct SearchRequest {
     if after != nil { throw .illegalArgument("`search_after` cannot be used in a scroll context.") }
   }
 
-  /// - Throws: if it asks for more than an index gives at once.
+  /// - Throws: if the request exceeds a limit of the index, such as `index.max_result_window`.
   func check(_ index: IndexSettings) throws(SearchFault) {
     let window = index.int("index.max_result_window", 10_000)
     if isScroll, size > window {

@@ -1,9 +1,9 @@
 import EngineAPI
 import RegularExpressions
 
-/// Runs a search over some indices.
+/// Runs a search over a set of indices.
 ///
-///     query ─► matches of each segment ─┬─► first hits in order ─► rescore ─► collapse ─► shown
+///     query ─► matches of each segment ─┬─► sorted top hits ─► rescore ─► collapse ─► page
 ///                                       └─► aggregations
 final class SearchRunner {
   private typealias SegmentMatches = (target: Int, reader: Int, matches: Matches)
@@ -18,7 +18,7 @@ final class SearchRunner {
   private let sorters: [[SortReader]]
   private let after: [[SortValue]]?
 
-  /// What queries find in segments, for aggregations; see ``matches(of:in:)``.
+  /// Caches each query's matches per segment for aggregations; see ``matches(of:in:)``.
   var known: [KnownMatches.Key: KnownMatches] = [:]
   private(set) var totalCount = 0
   /// Whether ``totalCount`` is a lower bound, which is then above the request's `track_total_hits`.
@@ -27,7 +27,7 @@ final class SearchRunner {
   /// Whether `terminate_after` has stopped a shard.
   private(set) var hasTerminatedEarly = false
 
-  /// - Parameter views: the segments of each index; nil for those of now.
+  /// - Parameter views: the segment readers of each index; nil for the current ones.
   init(
     _ request: SearchRequest, _ indices: [ResolvedIndex], _ context: SearchContext,
     views: [[SegmentReader]]? = nil
@@ -77,7 +77,7 @@ final class SearchRunner {
     if let computed = try RuntimeFields(index, request.runtimeFields, context) {
       (index, readers) = try computed.view(of: index, readers)
     }
-    // The first pattern that matches an index counts.
+    // The first pattern that matches the index applies.
     let boost = request.indexBoosts.first { rule in
       ([index.name] + index.aliases.keys).contains(where: Glob(rule.pattern).matches)
     }?.boost
@@ -108,7 +108,7 @@ final class SearchRunner {
     do throws(SearchFault) {
       _ = try QueryCompiler(empty, [], context).compile(request.query)
     } catch {
-      // Only an index could raise this one.
+      // A `query_shard_exception` depends on a mapping, so it is ignored when there is no index.
       if error.type != "query_shard_exception" { throw error }
     }
   }
@@ -132,13 +132,13 @@ final class SearchRunner {
     }
   }
 
-  /// Where hits have scores of their own, the first one has the greatest.
+  /// Overrides `max_score` when hits are scored outside the runner, as in rank fusion.
   func setMaximumScore(_ score: Float?) { maximumScore = score }
 
-  // Running.
+  // Query execution.
 
   /// - Parameter last: the last hit of a scroll's previous page.
-  /// - Returns: the first hits, in order, and all documents for aggregations.
+  /// - Returns: the top hits, in order, and all matches for aggregations.
   func run(countMax: Int, after last: Hit? = nil) throws(SearchFault) -> (
     hits: [Hit], found: [FoundDocuments]
   ) {
@@ -273,7 +273,7 @@ final class SearchRunner {
     maximumScore = hits.first?.score
   }
 
-  // One hit for each value of a field.
+  // Field collapsing: keeps one hit per value of a field.
 
   private static func check(collapsing name: String, _ mapping: Mapping) throws(SearchFault) {
     guard let field = mapping.field(name) else {

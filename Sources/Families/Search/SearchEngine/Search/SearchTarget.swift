@@ -1,6 +1,6 @@
 import Containers
 
-/// An index as a search sees it, with the plan that it is asked by.
+/// One index of a search, with its segment readers and the query plan compiled for it.
 struct SearchTarget {
   let index: SearchIndex
   let readers: [SegmentReader]
@@ -15,9 +15,10 @@ struct SearchTarget {
   }
 }
 
-/// A document that was found.
+/// A matching document with its score and sort values.
 struct Hit {
-  /// Which index, which segment of it, which document there.
+  /// The position of the hit's index among the search targets. `reader` and `document` locate the
+  /// hit within that index.
   var target: Int
   var reader: Int
   var document: UInt32
@@ -48,7 +49,7 @@ struct Hit {
   }
 }
 
-/// Keeps the first hits of all, in order.
+/// Collects the top `countMax` hits in sort order.
 struct TopHits {
   private struct WorstFirst: HeapOrder {
     let keys: [SortKey]
@@ -64,10 +65,10 @@ struct TopHits {
     heap = BinaryHeap(WorstFirst(keys: keys))
   }
 
-  /// The hit that a new one must precede; nil while there is room.
+  /// The hit that a new hit must precede to be kept; nil until the heap is full.
   var worst: Hit? { heap.count < countMax ? nil : heap.first }
 
-  /// What a later hit must be better than; nil while there is room.
+  /// The score that a new hit must exceed to be kept; nil until the heap is full.
   var scoreToBeat: Float? {
     heap.count < countMax ? nil : heap.first?.score ?? .infinity
   }

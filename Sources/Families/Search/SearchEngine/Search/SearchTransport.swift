@@ -2,7 +2,7 @@ import EngineAPI
 
 /// The options of a search that come in its URL, or in a header line of `_msearch`.
 struct SearchTransport {
-  /// Options that a body can have too. These take precedence.
+  /// URL options that can also appear in the body. The URL's values take precedence.
   private(set) var overrides: [JSON.Member] = []
   var scroll: String?
   private(set) var hasTypedNames = false

@@ -1,7 +1,7 @@
 import EngineAPI
 import Geo
 
-/// What hits are put in order by.
+/// One key of a search's `sort`.
 struct SortKey {
   enum Subject {
     case score, position
@@ -42,16 +42,16 @@ struct SortKey {
   var unmappedType: FieldType?
   var numericType: FieldType?
   var format: DateFormat?
-  /// The outermost first.
+  /// The nested levels, outermost first.
   var nested: [NestedLevel] = []
   let context: SearchContext
 
-  /// `"name"`, `{"name": "desc"}`, `{"name": {"order": "desc"}}`
+  /// Parses `"name"`, `{"name": "desc"}`, `{"name": {"order": "desc"}}`, or an array of these.
   static func keys(_ json: JSON, _ context: SearchContext) throws(SearchFault) -> [SortKey] {
     var keys: [SortKey] = []
     for item in json.list {
       if let name = item.text {
-        // `q=` writes `name:desc`.
+        // A URI search passes the sort as `name:desc`.
         let parts = name.split(separator: ":").map(String.init)
         let isKnown = parts.count == 2 && ["asc", "desc"].contains(parts[1])
         keys.append(
@@ -144,7 +144,7 @@ struct SortKey {
       }
       return point
     }
-    // For the nearest first, in meters, Elasticsearch always measures along the great circle.
+    // For an ascending sort in meters, Elasticsearch always uses the great-circle distance.
     let isNearest =
       !isDescending && mode ?? .min == .min && meters == 1 && points.count == 1 && nested.isEmpty
     subject = .distance(name, points, metersPerUnit: meters, isPlane: isPlane && !isNearest)
@@ -165,24 +165,24 @@ struct SortKey {
 }
 
 extension [SortKey] {
-  /// No keys in place of a sort by descending score, which is the default order.
+  /// The keys, or none if they only sort by descending score, which is the default order.
   var droppingDefault: [SortKey] {
     count == 1 && self[0].isScore && self[0].isDescending ? [] : self
   }
 }
 
-/// A value that hits are compared by.
+/// A hit's value for one sort key.
 enum SortValue: Equatable {
   case int(Int64)
   case double(Double)
   case float(Float)
   case text([UInt8])
-  /// Sixteen bytes, in whose order addresses are.
+  /// An IP address as 16 bytes, compared lexicographically.
   case address([UInt8])
-  /// Stands at one end, whichever way the order goes.
+  /// A missing value sorts first or last, regardless of the sort direction.
   case missing(isFirst: Bool)
 
-  /// Whether it stands before another one; nil if they are equal.
+  /// Whether this value sorts before `other`; nil if they are equal.
   func precedes(_ other: SortValue, isDescending: Bool) -> Bool? {
     switch (self, other) {
     case (.missing, .missing): return nil

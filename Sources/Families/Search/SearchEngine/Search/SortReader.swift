@@ -6,9 +6,9 @@ struct SortReader {
   let key: SortKey
   private let field: Field?
   private let index: SearchIndex
-  /// For each level of ``SortKey/nested``.
+  /// The filter of each level of ``SortKey/nested``.
   private let filters: [SegmentFilter?]
-  /// The value of a document that has none.
+  /// The sort value of a document without a value in the field.
   private var missing: SortValue
 
   init(_ key: SortKey, _ index: SearchIndex) throws(SearchFault) {
@@ -29,7 +29,7 @@ struct SortReader {
     }
     guard let field, case .field = key.subject else { return }
     if let value = key.missing, value != "_first", value != "_last" {
-      // A date is given in milliseconds.
+      // A `missing` value for a date field is in epoch milliseconds.
       missing = try parse(value, field, readsDates: false)
     } else if field.type.isNumeric {
       let isLowest = (key.missing == "_first") != key.isDescending
@@ -82,7 +82,7 @@ struct SortReader {
     return field
   }
 
-  /// - Throws: if a field's values are not there by document.
+  /// - Throws: if the field has neither doc values nor fielddata.
   static func check(_ field: Field) throws(SearchFault) {
     guard !field.isAggregatable else { return }
     if field.type.isText {
@@ -194,7 +194,7 @@ struct SortReader {
     }
   }
 
-  /// A value of `search_after` as this key has it.
+  /// Converts a `search_after` value to this key's sort value type.
   func value(after json: JSON) throws(SearchFault) -> SortValue {
     if json == .null { return .missing(isFirst: key.missing == "_first") }
     switch key.subject {
@@ -238,7 +238,8 @@ struct SortReader {
 
 /// Sorting all documents of a segment.
 extension SortReader {
-  /// Nil if a document's value depends on more than its own fields.
+  /// The cache key of this sort order; nil if a document's value depends on more than its own
+  /// fields.
   var orderKey: SegmentOrder.Key? {
     var order = SegmentOrder.Key(
       isDescending: key.isDescending, mode: mode, numericType: key.numericType, missing: missing)

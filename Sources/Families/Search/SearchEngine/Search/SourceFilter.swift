@@ -1,7 +1,7 @@
 import EngineAPI
 import RegularExpressions
 
-/// Which parts of a document are shown: `"_source": ["user.*"]`.
+/// Selects the parts of `_source` to return: `"_source": ["user.*"]`.
 struct SourceFilter {
   private var includes: [Glob] = []
   private var excludes: [Glob] = []
@@ -9,7 +9,7 @@ struct SourceFilter {
 
   init() {}
 
-  /// `false`, names, or `{"includes": …, "excludes": …}`
+  /// Parses `false`, a list of field names, or `{"includes": …, "excludes": …}`.
   init(_ json: JSON?) {
     guard let json else { return }
     if let flag = json.bool, json.stringValue == nil || ["true", "false"].contains(json.text) {
@@ -35,7 +35,8 @@ struct SourceFilter {
     self.init(json)
   }
 
-  /// `*` stands for anything, dots too; what is in an object goes with it.
+  /// Compiles field patterns. `*` also matches dots, and a pattern that matches an object matches
+  /// its subfields.
   private static func paths(_ json: JSON?) -> [Glob] {
     (json?.names ?? []).flatMap { [Glob($0), Glob($0 + ".*")] }
   }
@@ -69,7 +70,7 @@ struct SourceFilter {
   }
 }
 
-/// `filter_path=hits.hits._id,-took`: which parts of an answer are given.
+/// Selects the parts of a response to return: `filter_path=hits.hits._id,-took`.
 struct ResponseFilter {
   private let includes: [[String]]
   private let excludes: [[String]]
@@ -81,7 +82,7 @@ struct ResponseFilter {
     excludes = paths.filter { $0.hasPrefix("-") }.map { parts(String($0.dropFirst())) }
   }
 
-  /// Whether anything of a member at the top may be given.
+  /// Whether any part of a top-level member can pass the filter.
   func mayShow(_ name: String) -> Bool {
     (includes.isEmpty || !Self.inner(includes, name).isEmpty)
       && !Self.inner(excludes, name).contains(where: \.isEmpty)
@@ -99,14 +100,15 @@ struct ResponseFilter {
     return Response(status: status, hidesError ? body : kept)
   }
 
-  /// Patterns for what is inside a member; an empty one means all of it.
+  /// Returns the patterns that apply inside the member `name`. An empty pattern matches the whole
+  /// member.
   private static func inner(_ patterns: [[String]], _ name: String) -> [[String]] {
     var seen: Set<[String]> = []
     return patterns.flatMap { pattern -> [[String]] in
       guard let first = pattern.first else { return [[]] }
       let rest = Array(pattern.dropFirst())
       if first == "**" {
-        // Stands for any number of names, also for none.
+        // `**` matches zero or more path components.
         return [pattern] + inner([rest], name)
       }
       return Glob(first).matches(name) ? [rest] : []

@@ -1,7 +1,7 @@
 import EngineAPI
 import RegularExpressions
 
-/// The words of a document, field by field: `_termvectors`.
+/// Implements `_termvectors`, which returns the terms of each field of a document.
 struct TermVectors {
   private let index: SearchIndex
   private let options: Request

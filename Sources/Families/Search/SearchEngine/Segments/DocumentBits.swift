@@ -1,9 +1,9 @@
-/// A bit for each document of a segment.
+/// A bitset with one bit per document of a segment.
 struct DocumentBits: Equatable, Sendable {
   private var words: [UInt64]
   private(set) var count: Int
 
-  /// - Parameter count: how many documents there are; all bits are set.
+  /// Creates a bitset of `count` documents with all bits set.
   init(allOf count: Int) {
     words = [UInt64](repeating: .max, count: (count + 63) / 64)
     self.count = count
@@ -36,7 +36,8 @@ struct DocumentBits: Equatable, Sendable {
     count += word & bit == 0 ? 1 : 0
   }
 
-  /// Those whose bits are set, in order; not to be asked of bits that began as all.
+  /// The documents whose bits are set, in ascending order. Do not use it after `init(allOf:)`,
+  /// which also sets the padding bits.
   var documents: [UInt32] {
     var documents: [UInt32] = []
     documents.reserveCapacity(count)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A field of a segment as bytes; ``Segment/append(to:)`` tells of the whole.
+/// Serializes one field of a segment; see ``Segment/append(to:)`` for the overall format.
 extension FieldIndex {
   func append(to bytes: inout [UInt8]) {
     bytes.append(text: field.name)
@@ -38,8 +38,8 @@ extension FieldIndex {
   }
 
   /// - Parameters:
-  ///   - documentCount: of the segment.
-  ///   - mapping: of the index; it knows every field that has been indexed.
+  ///   - documentCount: the number of documents in the segment.
+  ///   - mapping: the index's mapping, which contains every field that has been indexed.
   init(_ reader: inout RecordReader, documentCount: Int, _ mapping: Mapping) throws(RecordFault) {
     let name = try reader.text()
     guard let field = mapping.field(name) else { throw reader.fault("no field is called \(name)") }
@@ -94,7 +94,7 @@ extension FieldIndex {
 }
 
 extension RecordReader {
-  /// Four bytes, the lowest first.
+  /// Reads a 32-bit little-endian integer.
   fileprivate mutating func fixed32() throws(RecordFault) -> UInt32 {
     var value: UInt32 = 0
     for shift in 0..<4 { value |= UInt32(try byte()) << UInt32(8 * shift) }

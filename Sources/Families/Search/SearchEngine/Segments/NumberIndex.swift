@@ -13,7 +13,7 @@ import EngineAPI
 /// **Source:** it does the job of Lucene's one-dimensional BKD tree.
 struct NumberIndex {
   private(set) var values: [Int64] = []
-  /// Where the documents of each value begin; one more than there are values.
+  /// The offset of each value's documents in ``documents``, plus a final end offset.
   private(set) var starts: [UInt32] = []
   /// A document occurs once for each time that it has a value.
   let documents: [UInt32]
@@ -77,7 +77,8 @@ final class LazyNumberIndex {
 }
 
 extension FieldIndex {
-  /// Nil if the field has no numbers in this segment.
+  /// Returns the number index, building it on first use; nil if the field has no numbers in this
+  /// segment.
   func numberIndex(_ budget: StatementBudget) throws(SearchFault) -> NumberIndex? {
     guard let numbers, lazyNumberIndex.known == nil else { return lazyNumberIndex.known }
     try PlanRunner.poll(budget, taking: 32 * numbers.values.count)

@@ -1,4 +1,4 @@
-/// Sorts of document numbers and positions that take linear time.
+/// Linear-time sorts for document numbers and positions.
 extension [UInt32] {
   /// Below this count, a comparison sort is faster than clearing the counters.
   private static let radixCountMin = 256

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// Objects that are searched by themselves. Each stands before what it is in:
+/// Navigation among nested objects. Each one precedes its parent in the segment:
 ///
 ///     {"c": [{"r": [{}, {}]}, {"r": [{}]}]}  ─►  c.r 0 · c.r 1 · c 0 · c.r 2 · c 1 · the document
 extension Segment {
-  /// A document and the objects in it.
+  /// Returns a document's nested objects, followed by the document itself.
   func objects(of document: UInt32) -> [UInt32] {
     var first = document
     while first > 0, roots[Int(first) - 1] == document { first -= 1 }
@@ -24,9 +24,9 @@ extension Segment {
     return found.reversed()
   }
 
-  /// The object of a path that another one is in, or the document as a whole.
-  /// - Parameter path: nil for the document as a whole.
-  /// - Returns: nil if no such object is around it.
+  /// Returns the enclosing object at `path`, or the root document.
+  /// - Parameter path: nil for the root document.
+  /// - Returns: nil if no object at that path encloses `object`.
   func parent(of object: UInt32, in path: String?) -> UInt32? {
     let root = roots[Int(object)]
     guard let path else { return root }
@@ -34,9 +34,9 @@ extension Segment {
     return (object..<root).first { nested[$0]?.path == path }
   }
 
-  /// Where an object is in its document, from the outermost list to its own:
-  /// `{"field": "c", "offset": 0, "_nested": {"field": "r", "offset": 1}}`
-  /// - Parameter inner: the same of an object in it.
+  /// Returns an object's `_nested` identity, from the outermost array inward: `{"field": "c",
+  /// "offset": 0, "_nested": {"field": "r", "offset": 1}}`
+  /// - Parameter inner: the identity of a child object, appended as `_nested`.
   func address(of object: UInt32, inner: JSON? = nil) -> JSON {
     guard let own = nested[object]?.path else { return .null }
     let root = roots[Int(object)]

@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// A document as it was given, with its versions.
+/// A document's original source, with its version and sequence number.
 final class StoredDocument {
   let id: String
   let source: [UInt8]
   let routing: String?
   let version: Int64
   let sequenceNumber: Int64
-  /// Fields whose values could not be indexed; known when it is indexed.
+  /// The fields whose values could not be indexed (`_ignored`). Set at indexing time.
   var ignored: [String]
-  /// In which segment it can be found, by its number, and where there; nil until a refresh.
+  /// The document's segment number and its number within that segment; nil until a refresh.
   var place: (segment: Int, document: UInt32)?
 
   init(
@@ -24,43 +24,42 @@ final class StoredDocument {
     self.ignored = ignored
   }
 
-  /// Half of the source's checksum: the number says which version it is, and this that none has
-  /// taken its number, as one can whose log was put back by hand.
+  /// The low 16 bits of the source's CRC-32C. It detects a sequence number that was reused for
+  /// another document, which can happen if the log was restored manually.
   var checksum: UInt16 { UInt16(truncatingIfNeeded: CRC32C.checksum(source)) }
 }
 
-/// What a segment knows of one field.
+/// The inverted index and doc values of one field in a segment.
 struct FieldIndex {
   let field: Field
   var terms = TermIndex()
-  /// How many words each document has there; empty where that does not count.
+  /// The field length of each document, in tokens; empty if the field does not track lengths.
   var lengths: [UInt32] = []
-  /// The same as scores take them, in a byte each.
+  /// The field lengths encoded in one byte each, as scoring uses them.
   var norms: [UInt8] = []
   let positionNorms = PositionNorms()
   var numbers: ValueColumn<Int64>?
   let lazyNumberIndex = LazyNumberIndex()
-  /// Terms by their ranks.
+  /// The term ordinals of each document. An ordinal is a term's rank in sorted order.
   var ordinals: ValueColumn<UInt32>?
-  /// Nil for fields of other types.
+  /// The vector index; nil unless this is a vector field.
   var vectors: VectorIndex?
   var completions: [(document: UInt32, value: FieldValue.Completion)] = []
-  /// Documents that have a value.
+  /// The documents that have a value in this field.
   var documents: [UInt32] = []
 }
 
-/// Documents that became searchable together. It never changes: what is deleted is known by whoever
-/// reads it (``SegmentReader``).
+/// An immutable set of documents that became searchable together. ``SegmentReader`` tracks
+/// deletions.
 ///
-/// Objects that are searched by themselves are documents, too; they stand before the one that they
-/// are in.
+/// Nested objects are separate documents that precede their parent document.
 final class Segment {
   let number: Int
-  /// Nil for objects in documents.
+  /// The stored form of each document; nil for nested objects.
   let stored: [StoredDocument?]
-  /// For each document the one that it is in, or itself.
+  /// The root document of each document. A top-level document is its own root.
   let roots: [UInt32]
-  /// For objects, which field they are in and their number there.
+  /// The field path of each nested object, and its offset within that field.
   let nested: [UInt32: (path: String, offset: Int)]
   let fields: [String: FieldIndex]
   private let sourceSizeBytes: Int
@@ -79,7 +78,7 @@ final class Segment {
 
   var count: Int { stored.count }
 
-  /// Documents by their ids; made when it is first asked for.
+  /// Maps document IDs to document numbers. Built on first use.
   private(set) lazy var numbersByID: [String: UInt32] = {
     var numbers: [String: UInt32] = [:]
     for (number, document) in stored.enumerated() {
@@ -93,10 +92,10 @@ final class Segment {
   private(set) lazy var composites =
     SegmentCache<CompositeIndex.Key, CompositeIndex>(documentCount: count)
 
-  /// What it takes in memory, about.
+  /// The approximate memory usage.
   var sizeBytes: Int { indexSizeBytes + sourceSizeBytes }
 
-  /// The same without the documents, which segments share.
+  /// The approximate memory usage without the stored documents, which segments share.
   var indexSizeBytes: Int {
     fields.values.reduce(0) { sum, field in
       sum + field.terms.bytes.count
@@ -108,13 +107,13 @@ final class Segment {
   }
 }
 
-/// A segment as it is seen from some moment on: without what has been deleted until then.
+/// A point-in-time view of a segment that hides deleted documents.
 struct SegmentReader {
   private(set) var segment: Segment
   private(set) var live: DocumentBits
-  /// Documents with words in a field, and the sum of their lengths: what scores are made of.
+  /// Scoring statistics per field: the number of documents with tokens, and their total length.
   private(set) var lengths: [String: (documentCount: Int, total: Int)] = [:]
-  /// Documents as a whole.
+  /// The number of live top-level documents.
   private(set) var rootCount: Int
   /// Shared by the copies of a reader until one of them deletes a document.
   private var cache = Cache()
@@ -134,7 +133,7 @@ struct SegmentReader {
     }
   }
 
-  /// Puts columns that a search has computed in the place of others.
+  /// Replaces the named fields with columns computed by a search.
   mutating func replace(_ names: [String], with columns: [String: FieldIndex]) {
     var fields = segment.fields
     for name in names { fields[name] = columns[name] }
@@ -162,7 +161,7 @@ struct SegmentReader {
     return found
   }
 
-  /// Takes out a document, with the objects in it.
+  /// Marks a document and its nested objects as deleted.
   mutating func delete(_ document: UInt32) {
     guard live[document] else { return }
     rootCount -= 1
@@ -182,7 +181,8 @@ struct SegmentReader {
 }
 
 extension Array where Element: Comparable {
-  /// The first place whose element is not less; the array is in order between start and end.
+  /// Returns the first index whose element is not less than `value`. The range from `start` to
+  /// `end` must be sorted.
   func lowerBound(_ value: Element, from start: Int = 0, to end: Int? = nil) -> Int {
     (start..<Swift.max(start, end ?? count)).partitionPoint { self[$0] < value }
   }

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Takes documents up one by one, and makes a segment of them.
+/// Accumulates documents in memory and builds a segment from them.
 struct SegmentBuilder {
-  /// The words of one text, back to back.
+  /// The tokens of analyzed text, concatenated in one buffer.
   fileprivate struct WordRun {
     var bytes: [UInt8] = []
     var ends: [(end: Int, position: Int)] = []
@@ -20,8 +20,8 @@ struct SegmentBuilder {
     }
   }
 
-  /// A document whose texts are analyzed. Nothing can fail after this, so a refused document leaves
-  /// no trace in a builder.
+  /// A document whose text fields have been analyzed. Nothing can fail after this, so a rejected
+  /// document leaves no trace in a builder.
   struct Analyzed {
     fileprivate let parts: [ParsedDocument]
     /// For each value: its field, its words in the builder's run, and the positions that they span.
@@ -29,7 +29,7 @@ struct SegmentBuilder {
     fileprivate var newFields: [String: FieldBuilder] = [:]
   }
 
-  /// A field on its way into a segment.
+  /// Accumulates one field's terms and values for the segment.
   fileprivate final class FieldBuilder {
     var field: Field
     let analyzer: Analyzer?
@@ -40,7 +40,7 @@ struct SegmentBuilder {
     var vectors: [UInt32: [Float]] = [:]
     var completions: [(document: UInt32, value: FieldValue.Completion)] = []
     var documents: [UInt32] = []
-    /// Behind the last word of the document that is added.
+    /// The position after the last token of the document being added.
     var position = 0
 
     init(_ field: Field, _ analyzer: Analyzer?) {
@@ -48,7 +48,8 @@ struct SegmentBuilder {
       self.analyzer = analyzer
     }
 
-    /// Adds the words of a text. All are read first, so their slots come from memory together.
+    /// Adds the tokens of a text. Their hash slots are prefetched first, so that cache misses
+    /// overlap.
     func add(_ words: WordRun, _ range: Range<Int>, of document: UInt32) {
       Self.number(words, range, of: document, from: position, &terms, &tokens)
     }
@@ -63,27 +64,27 @@ struct SegmentBuilder {
   }
 
   private var builders: [String: FieldBuilder] = [:]
-  /// Nil for objects in documents.
+  /// The stored form of each document; nil for nested objects.
   private(set) var stored: [StoredDocument?] = []
   private var roots: [UInt32] = []
   private var nested: [UInt32: (path: String, offset: Int)] = [:]
-  /// Words of all fields, which are most of what it takes in memory.
+  /// The number of tokens in all fields, which dominates the builder's memory usage.
   private(set) var wordCount = 0
   private var termCount = 0
-  /// Of the document that was analyzed last; their room serves the next one.
+  /// The tokens of the most recently analyzed document. The buffer is reused for the next one.
   private var words = WordRun()
-  /// Up to this ``buildSizeBytes``, memory was found to be free.
+  /// The ``buildSizeBytes`` up to which the memory check has already passed.
   private var admittedSizeBytes = 1 << 20
 
-  /// The memory that ``build(number:)`` allocates, about.
+  /// The approximate memory that ``build(number:)`` allocates.
   private var buildSizeBytes: Int { 16 * wordCount + 64 * termCount + 32 * stored.count }
 
   var count: Int { stored.count }
 
-  /// Documents as a whole.
+  /// The number of top-level documents.
   var rootCount: Int { stored.count - nested.count }
 
-  /// Whether memory is too short for the tables to grow further. It is looked at in steps.
+  /// Whether there is too little memory for the tables to grow. Checked only at size thresholds.
   mutating func isShortOfMemory(_ budget: StatementBudget) -> Bool {
     guard buildSizeBytes > admittedSizeBytes else { return false }
     if case .memory? = budget.poll(
@@ -101,7 +102,8 @@ struct SegmentBuilder {
   mutating func analyze(
     _ parts: [ParsedDocument], _ analysis: FieldAnalysis, _ budget: StatementBudget?
   ) throws(SearchFault) -> Analyzed {
-    // A property would be counted with each word. After an error the memory is free again.
+    // A local avoids reference counting on the property for each token, and is freed after an
+    // error.
     var run = WordRun()
     swap(&run, &words)
     run.bytes.removeAll(keepingCapacity: true)
@@ -133,7 +135,7 @@ struct SegmentBuilder {
   }
 
   /// Appends the words of a text, or the normalized form of a keyword.
-  /// - Returns: how many positions they span.
+  /// - Returns: the number of positions that they span.
   private static func read(
     _ value: FieldValue, _ analyzer: Analyzer?, into run: inout WordRun, _ meter: AnalysisMeter
   ) throws(SearchFault) -> Int {
@@ -211,7 +213,7 @@ struct SegmentBuilder {
     }
   }
 
-  /// Everything added so far, in order.
+  /// Builds a segment from all added documents, in insertion order.
   func build(number: Int) -> Segment {
     Segment(
       number: number, stored: stored, roots: roots, nested: nested,
@@ -229,7 +231,8 @@ struct SegmentBuilder {
         builder.numbers, documentCount: stored.count, keepsOrder: field.type.isRange)
     }
     guard builder.terms.count > 0 || !builder.lengths.isEmpty else { return index }
-    // Phrases need positions, whether the mapping keeps them or not; only what it keeps is asked.
+    // Text fields always store positions for phrase queries. Queries use them only if the mapping
+    // enables them.
     index.terms = TermIndex(builder.terms, builder.tokens, hasPositions: field.type.isText)
     if field.type.isText {
       index.lengths = [UInt32](repeating: 0, count: stored.count)

@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// A segment on its way to the disk and back.
+/// The on-disk format of a segment.
 ///
-/// | part | holds |
+/// | part | contents |
 /// | --- | --- |
-/// | head | number; documents; objects in documents; of each other document its sequence number and the checksum of its source |
+/// | header | segment number; document count; nested objects; each top-level document's sequence number and source checksum |
 /// | field | name; documents; lengths; numbers; terms with their postings; vectors; completions |
 ///
-/// Numbers are written as distances from the one before, terms without what they share with the one
-/// before. What can be made of the rest (norms, ordinals, graphs of vectors) is not written.
+/// Numbers are delta-encoded and terms are prefix-compressed. Derived data (norms, ordinals, vector
+/// graphs) is not written.
 extension Segment {
   func append(to bytes: inout [UInt8]) {
     bytes.append(count: number)
@@ -23,7 +23,7 @@ extension Segment {
     var ignored: [(document: Int, fields: [String])] = []
     var lastNumber: Int64 = 0
     for (place, document) in stored.enumerated() where roots[place] == place {
-      // No document has a number below zero: those that are gone are not found again.
+      // No document has sequence number -1, so a removed document is not found on load.
       let number = document?.sequenceNumber ?? -1
       bytes.append(number: number - lastNumber)
       lastNumber = number
@@ -37,12 +37,12 @@ extension Segment {
   }
 }
 
-/// What a file says of the documents of a segment.
+/// The decoded header of a segment file, which lists the segment's documents.
 struct SegmentHead {
   let number: Int
   private(set) var roots: [UInt32]
   private(set) var nested: [UInt32: (path: String, offset: Int)] = [:]
-  /// Of documents as a whole: which one, and what it must be like.
+  /// Each top-level document's number, with its expected sequence number and checksum.
   private(set) var documents: [(place: Int, sequenceNumber: Int64, checksum: UInt16)] = []
   private(set) var ignored: [Int: [String]] = [:]
 
@@ -50,7 +50,8 @@ struct SegmentHead {
 
   init(_ reader: inout RecordReader) throws(RecordFault) {
     number = try reader.count(upTo: .max)
-    // Each document takes a byte at least, here or among the objects.
+    // Each document takes at least one byte, as a top-level or a nested entry, which bounds the
+    // count.
     let count = try reader.count()
     var last: UInt32 = 0
     for _ in 0..<(try reader.count()) {
@@ -60,7 +61,7 @@ struct SegmentHead {
       nested[object] = (try reader.text(), try reader.count(upTo: .max))
     }
     roots = Array(0..<UInt32(count))
-    // Objects stand before the document that they are in.
+    // Nested objects precede their root document.
     for place in roots.indices.reversed() where nested[UInt32(place)] != nil {
       guard place + 1 < count else { throw reader.fault("an object without a document") }
       roots[place] = roots[place + 1]
@@ -80,14 +81,14 @@ struct SegmentHead {
 }
 
 extension RecordReader {
-  /// A number that counts nothing which is in these bytes.
+  /// Reads a number that is bounded by `limit` rather than by the remaining input size.
   mutating func count(upTo limit: Int) throws(RecordFault) -> Int {
     let value = try varint()
     guard value <= UInt64(limit) else { throw fault("a number is too large") }
     return Int(value)
   }
 
-  /// Numbers of documents, each greater than the one before.
+  /// Reads a delta-encoded list of strictly increasing document numbers.
   mutating func documents(below limit: Int) throws(RecordFault) -> [UInt32] {
     let count = try count()
     var documents: [UInt32] = []
@@ -104,7 +105,7 @@ extension RecordReader {
 }
 
 extension [UInt8] {
-  /// What ``RecordReader/documents(below:)`` reads.
+  /// Writes document numbers in the format that ``RecordReader/documents(below:)`` reads.
   mutating func append(documents: [UInt32]) {
     append(count: documents.count)
     var next: UInt32 = 0

@@ -1,13 +1,13 @@
 /// Structures that are derived from all documents of a segment to speed up one kind of request.
 ///
-/// A structure is built once the requests that wanted it have had a 64th of the documents as
-/// matches, because working without it has then cost about as much as building it. The least
-/// recently wanted one is dropped when there are more than eight.
+/// A structure is built once the requests that could use it have matched 1/64 of the documents in
+/// total, because running without it has then cost about as much as building it. The cache holds
+/// eight entries and evicts the least recently used.
 final class SegmentCache<Key: Equatable, Value> {
   private typealias Entry = (key: Key, matchCount: Int, value: Value?)
 
   private let documentCount: Int
-  /// The most recently wanted one is last.
+  /// Entries in LRU order, most recently used last.
   private var entries: [Entry] = []
 
   init(documentCount: Int) { self.documentCount = documentCount }

@@ -1,10 +1,10 @@
-/// Makes one segment of several, without what has been deleted. What is found, and in which order,
-/// stays the same.
+/// Merges several segments into one and drops deleted documents. Search results and their order do
+/// not change.
 struct SegmentMerger {
   private typealias Part = (index: FieldIndex, numbers: [UInt32])
 
   private let readers: [SegmentReader]
-  /// For each segment the new numbers of its documents; `UInt32.max` for those that are gone.
+  /// The new document numbers for each input segment; `UInt32.max` for deleted documents.
   private let numbers: [[UInt32]]
   private let count: Int
 

@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// Terms with their postings as bytes.
+/// The on-disk format of terms and their postings.
 ///
-///     quick     3 "ck"                      shares three bytes with the term before
-///               2                           postings
-///                 5·2+1                     five documents on, once there
-///                 2·2   3                   two on, three times
-///                       position, distance, distance
+///     quick     3 "ck"                      shares three bytes with the previous term
+///               2                           posting count
+///                 5·2+1                     document delta 5, frequency 1
+///                 2·2   3                   document delta 2, frequency 3
+///                       position, delta, delta
 ///
-/// **Source:** Lucene's `.tis` and `.frq`, whose lowest bit says that a term is there once, too.
+/// **Source:** Lucene's `.tis` and `.frq` files, where the lowest bit also marks a frequency of 1.
 extension TermIndex {
   func append(to output: inout [UInt8]) {
     output.append(count: count)
@@ -48,7 +48,7 @@ extension TermIndex {
     }
   }
 
-  /// - Parameter documentCount: of the segment.
+  /// - Parameter documentCount: the number of documents in the segment.
   init(_ reader: inout RecordReader, documentCount: Int) throws(RecordFault) {
     let count = try reader.count()
     let hasPositions = try reader.flag()

@@ -1,19 +1,19 @@
-/// Which documents of a segment have which terms in a field, and where.
+/// The inverted index of one field in a segment: terms, postings and positions.
 ///
-///     terms       brown        fox          quick        sorted, one after the other
+///     terms       brown        fox          quick        sorted and concatenated
 ///     postings    0, 3         0            0, 7         documents of each term
 ///     positions   [2] [0, 4]   [3]          [1] [0]      of each posting; none for keywords
 ///
-/// Each level is a run of plain numbers, and tells by offsets where the next one begins.
+/// Each level is a flat array, with offsets into the next level.
 struct TermIndex: Sendable {
   private(set) var bytes: [UInt8] = []
   private(set) var starts: [UInt32] = [0]
-  /// The first eight bytes of each term as a number, which most comparisons need no more than.
+  /// The first eight bytes of each term as an integer, which decides most comparisons.
   private var beginnings: [UInt64] = []
-  /// Where the postings of each term begin; one more than there are terms.
+  /// The offset of each term's postings, plus a final end offset.
   private(set) var postingStarts: [UInt32] = [0]
   private(set) var documents: [UInt32] = []
-  /// Where the positions of each posting begin; empty for keywords, which are there or not.
+  /// The offset of each posting's positions; empty for keyword fields, which have no positions.
   private(set) var positionStarts: [UInt32] = []
   private(set) var positions: [UInt32] = []
 
@@ -22,7 +22,7 @@ struct TermIndex: Sendable {
 
   init() {}
 
-  /// What an index is made of, as ``bytes`` and the others say.
+  /// The raw arrays of an index. Each corresponds to the property of the same name.
   struct Parts {
     var bytes: [UInt8] = []
     var starts: [UInt32] = [0]
@@ -41,8 +41,7 @@ struct TermIndex: Sendable {
     }
   }
 
-  /// - Parameter tokens: in the order of documents and positions, terms by their numbers in
-  ///   `terms`.
+  /// - Parameter tokens: sorted by document and position. Their term numbers refer to `terms`.
   init(_ terms: TermTable, _ tokens: TermTokens, hasPositions: Bool) {
     let order = terms.sorted()
     var ranks = [UInt32](repeating: 0, count: terms.count)
@@ -53,7 +52,7 @@ struct TermIndex: Sendable {
       ranks[Int(number)] = UInt32(rank)
       append(terms[Int(number)])
     }
-    // Counting sort by term: tokens of a term stay in their order.
+    // Counting sort by term. It is stable, so each term's tokens keep their order.
     var places = [UInt32](repeating: 0, count: terms.count + 1)
     for token in tokens.parts.joined() { places[Int(ranks[Int(token.term)]) + 1] += 1 }
     for rank in 0..<terms.count { places[rank + 1] += places[rank] }
@@ -71,8 +70,8 @@ struct TermIndex: Sendable {
     makePostings(ends, hasPositions)
   }
 
-  /// Leaves of a term's tokens in one document the first.
-  /// - Parameter ends: of the terms' tokens in ``documents``.
+  /// Collapses a term's tokens within each document into one posting.
+  /// - Parameter ends: the boundaries of each term's tokens in ``documents``.
   private mutating func makePostings(_ ends: [UInt32], _ hasPositions: Bool) {
     postingStarts.reserveCapacity(ends.count)
     if hasPositions { positionStarts.reserveCapacity(documents.count + 1) }
@@ -91,13 +90,13 @@ struct TermIndex: Sendable {
     if hasPositions { positionStarts.append(UInt32(positions.count)) }
   }
 
-  /// An index of several whose documents follow each other.
+  /// One input of a merge. The documents of consecutive parts get consecutive numbers.
   struct Part {
     var terms: TermIndex
-    /// The new number of each document; `UInt32.max` for those that are left out.
+    /// The new number of each document; `UInt32.max` for deleted documents.
     var numbers: [UInt32]
 
-    /// What is to be added to all numbers; nil if documents are left out.
+    /// The constant offset from old to new document numbers; nil if any document is dropped.
     var distance: UInt32? {
       guard let first = numbers.first, let last = numbers.last, first != .max, last != .max,
         Int(last) - Int(first) == numbers.count - 1
@@ -106,7 +105,7 @@ struct TermIndex: Sendable {
     }
   }
 
-  /// Terms are in order in each part, so the next one is always the least of their next ones.
+  /// K-way merge: each part's terms are sorted, so the smallest current term comes next.
   init(merging parts: [Part], hasPositions: Bool) {
     documents.reserveCapacity(parts.reduce(0) { $0 + $1.terms.documents.count })
     if hasPositions {
@@ -152,7 +151,7 @@ struct TermIndex: Sendable {
     return least
   }
 
-  /// Where no document is left out, postings are taken over as they are.
+  /// Fast path for a part without deletions: copies its postings with a constant offset.
   private mutating func append(
     _ postings: Range<Int>, of terms: TermIndex, movedBy distance: UInt32, _ hasPositions: Bool
   ) {
@@ -182,7 +181,7 @@ struct TermIndex: Sendable {
     }
   }
 
-  // Terms.
+  // Term lookup.
 
   subscript(term: Int) -> ArraySlice<UInt8> { bytes[Int(starts[term])..<Int(starts[term + 1])] }
 
@@ -190,7 +189,7 @@ struct TermIndex: Sendable {
     Int(postingStarts[term])..<Int(postingStarts[term + 1])
   }
 
-  /// The first term that is not before another one.
+  /// Returns the ordinal of the first term that is not less than `wanted`.
   func lowerBound(_ wanted: [UInt8]) -> Int {
     let beginning = wanted.withUnsafeBytes { TermTable.beginning(of: $0) }
     var (low, high) = (0, count)
@@ -230,14 +229,15 @@ struct TermIndex: Sendable {
     return first..<count
   }
 
-  /// The first term behind one that does not begin with the same bytes.
-  /// - Parameter length: how many of them.
+  /// Returns the first term after `term` that does not share its prefix.
+  /// - Parameter length: the prefix length in bytes.
   func end(ofPrefix length: Int, from term: Int) -> Int {
     let start = Int(starts[term])
     let shift = UInt64(64 - 8 * min(length, 8))
     let beginning = beginnings[term] >> shift
     func begins(_ other: Int) -> Bool {
-      // A shorter term that would look alike is in order before this one.
+      // A shorter term with the same zero-padded bytes sorts before `term`, so it cannot occur
+      // here.
       guard beginnings[other] >> shift == beginning else { return false }
       guard length > 8 else { return true }
       let own = Int(starts[other])
@@ -245,7 +245,7 @@ struct TermIndex: Sendable {
       for index in 0..<length where bytes[own + index] != bytes[start + index] { return false }
       return true
     }
-    // Most runs are short: the end is looked for in steps that double.
+    // Most runs are short, so use galloping search to find the end.
     var (low, step) = (term, 1)
     while low + step < count, begins(low + step) {
       low += step
@@ -261,7 +261,7 @@ struct TermIndex: Sendable {
 
   // Postings.
 
-  /// How often a posting's term is in its document.
+  /// Returns the number of occurrences of a posting's term in its document.
   func frequency(of posting: Int) -> Int {
     hasPositions ? Int(positionStarts[posting + 1] - positionStarts[posting]) : 1
   }
@@ -270,8 +270,8 @@ struct TermIndex: Sendable {
     positions[Int(positionStarts[posting])..<Int(positionStarts[posting + 1])]
   }
 
-  /// Documents with any of some terms, in order.
-  /// - Parameter documentCount: of the segment.
+  /// Returns the documents that contain any of `terms`, in ascending order.
+  /// - Parameter documentCount: the number of documents in the segment.
   func documents(of terms: some Collection<Int>, documentCount: Int) -> [UInt32] {
     if terms.count == 1, let term = terms.first { return Array(documents[postings(of: term)]) }
     var found = DocumentBits(noneOf: documentCount)
@@ -279,7 +279,7 @@ struct TermIndex: Sendable {
     return found.documents
   }
 
-  /// The ranks of each document's terms, in order.
+  /// Returns the term ordinals of each document, in ascending order.
   func ordinals(documentCount: Int) -> ValueColumn<UInt32> {
     var starts = [Int](repeating: 0, count: documentCount + 1)
     for document in documents { starts[Int(document) + 1] += 1 }

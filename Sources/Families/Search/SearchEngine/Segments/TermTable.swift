@@ -1,31 +1,32 @@
 import CPrefetch
 import EngineAPI
 
-/// Terms as they come in, each with a number: a hash table over one run of bytes.
+/// A hash table that assigns a number to each distinct term. Terms are stored in one byte array.
 ///
-///     slot    "quickest", 8 │ hash, length, number        eight bytes are most of most words: the
-///                                                         run is looked at for longer ones only
+///     slot    "quickest", 8 │ hash, length, number        most words fit in eight bytes, so the
+///                                                         array is read only for longer ones
 struct TermTable {
   private struct Slot {
-    /// The first eight bytes of the term, as a number in their order.
+    /// The first eight bytes of the term as an order-preserving integer.
     var beginning: UInt64 = 0
-    /// Above the number plus one, 24 bits of the hash and 8 of the length; 0 is a free slot.
+    /// Packs 24 bits of the hash and 8 bits of the length above the term number plus one. 0 marks
+    /// an empty slot.
     var entry: UInt64 = 0
   }
 
   private(set) var bytes: [UInt8] = []
-  /// Where each term begins in ``bytes``; one more than there are terms.
+  /// The offset of each term in ``bytes``, plus a final end offset.
   private(set) var starts: [UInt32] = [0]
   private var slots = [Slot](repeating: Slot(), count: 64)
 
   var count: Int { starts.count - 1 }
 
-  /// The number of a term, new or known.
+  /// Returns a term's number, adding the term if it is new.
   mutating func number(of term: [UInt8]) -> UInt32 {
     term.withUnsafeBytes { number(of: $0) }
   }
 
-  /// Has the slot of a term fetched from memory, without waiting for it.
+  /// Prefetches a term's slot into the CPU cache.
   func prefetch(_ term: UnsafeRawBufferPointer) {
     let slot =
       Int(truncatingIfNeeded: Self.hash(term, Self.beginning(of: term))) & (slots.count - 1)
@@ -54,7 +55,7 @@ struct TermTable {
     return number
   }
 
-  /// The first eight bytes as a number; terms are in the order of theirs.
+  /// Returns a term's first eight bytes as an order-preserving integer.
   @inline(__always)
   static func beginning(of term: UnsafeRawBufferPointer) -> UInt64 {
     if term.count >= 8 { return UInt64(bigEndian: term.loadUnaligned(as: UInt64.self)) }
@@ -103,8 +104,8 @@ struct TermTable {
     bytes[Int(starts[number])..<Int(starts[number + 1])]
   }
 
-  /// Numbers in the order of their terms. Most terms differ in their first eight bytes, which are
-  /// compared as one number.
+  /// Returns the term numbers, sorted by term. Most terms differ in their first eight bytes, which
+  /// are compared as one integer.
   func sorted() -> [UInt32] {
     var entries: [(beginning: UInt64, number: UInt32)] = []
     entries.reserveCapacity(count)

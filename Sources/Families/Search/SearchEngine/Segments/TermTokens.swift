@@ -1,4 +1,4 @@
-/// A word of a document, by the number of its term.
+/// One occurrence of a term: its term number, document and position.
 struct TermToken {
   var term: UInt32
   var document: UInt32
@@ -10,8 +10,8 @@ struct TermToken {
   }
 }
 
-/// Tokens in the order in which they came. They lie in parts, as one array of millions would be
-/// copied each time it grows.
+/// Tokens in insertion order. They are stored in chunks, because a single array of millions would
+/// be copied each time it grows.
 struct TermTokens {
   private static let partCountMax = 1 << 14
 

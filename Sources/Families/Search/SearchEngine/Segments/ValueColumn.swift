@@ -1,16 +1,18 @@
-/// The values of a field by document, each in order: what sorting, ranges and aggregations read.
+/// Doc values: the sorted values of a field for each document, used by sorts, range queries and
+/// aggregations.
 struct ValueColumn<Value: Comparable & Sendable>: Sendable {
-  /// Where the values of each document begin; one more than there are documents.
+  /// The offset of each document's values, plus a final end offset.
   private(set) var starts: [UInt32] = [0]
   private(set) var values: [Value] = []
-  /// Whether every document has one value: then its number is the value's place.
+  /// Whether every document has exactly one value, so that a document number indexes ``values``
+  /// directly.
   private(set) var isSingle = true
 
   var documentCount: Int { starts.count - 1 }
 
   subscript(document: UInt32) -> ArraySlice<Value> { values[positions(of: document)] }
 
-  /// Where a document's values are in ``values``.
+  /// Returns the range of a document's values in ``values``.
   func positions(of document: UInt32) -> Range<Int> {
     Int(starts[Int(document)])..<Int(starts[Int(document) + 1])
   }
@@ -24,7 +26,7 @@ struct ValueColumn<Value: Comparable & Sendable>: Sendable {
     (starts, self.values, isSingle) = (other.starts, values, other.isSingle)
   }
 
-  /// - Parameter pairs: in the order of documents.
+  /// - Parameter pairs: sorted by document number.
   init(_ pairs: [(document: UInt32, value: Value)], documentCount: Int, keepsOrder: Bool = false) {
     values.reserveCapacity(pairs.count)
     starts.reserveCapacity(documentCount + 1)
@@ -41,8 +43,8 @@ struct ValueColumn<Value: Comparable & Sendable>: Sendable {
     }
   }
 
-  /// Calls `body` with each value of some documents.
-  /// - Parameter missing: the value of a document that has none; nil to skip it.
+  /// Calls `body` with each value of the given documents.
+  /// - Parameter missing: the value to use for a document without one; nil to skip the document.
   @inline(__always)
   func forEach(of documents: [UInt32], missing: Value?, _ body: (UInt32, Value) -> Void) {
     values.withUnsafeBufferPointer { values in

@@ -1,18 +1,17 @@
 import EngineAPI
 import Geo
 
-/// An area, a line or places on a map, of straight edges between degrees of longitude and latitude.
+/// A geometry of points, lines and polygons. Edges are straight in longitude and latitude.
 ///
 ///     {"type": "Polygon", "coordinates": [[[0, 0], [4, 0], [4, 3], [0, 0]]]}
 ///     POLYGON ((0 0, 4 0, 4 3, 0 0))
 ///
-/// **Source:** RFC 7946; OGC Simple Feature Access for the texts. **Differs:** no edge goes over
-/// the
-/// line where longitudes begin again.
+/// **Source:** RFC 7946; OGC Simple Feature Access for WKT. **Differs:** edges never cross the
+/// antimeridian.
 struct GeoShape: Equatable {
   private(set) var points: [GeoPoint] = []
   private(set) var lines: [[GeoPoint]] = []
-  /// Each with its outline first, then its holes.
+  /// Polygons, each as its outer ring followed by its holes.
   private(set) var areas: [[[GeoPoint]]] = []
 
   private static let depthMax = 20
@@ -97,7 +96,7 @@ struct GeoShape: Equatable {
     return rings
   }
 
-  // How shapes lie to each other.
+  // Spatial relations.
 
   /// Absorbs rounding errors when testing whether a point is on an edge.
   private static let tolerance = 1e-12
@@ -136,7 +135,7 @@ struct GeoShape: Equatable {
     let middles = own.map { GeoPoint(x: ($0.a.x + $0.b.x) / 2, y: ($0.a.y + $0.b.y) / 2) }
     guard (vertices + middles).allSatisfy(other.covers) else { return false }
     if own.contains(where: { edge in others.contains(where: edge.crosses) }) { return false }
-    // A hole of the other one inside of this one is missing there.
+    // This shape is not within `other` if it encloses one of that shape's holes.
     let holes = other.areas.flatMap { $0.dropFirst() }
     return !holes.contains { hole in
       areas.contains { hole[0].isInside($0[0]) }
@@ -144,7 +143,7 @@ struct GeoShape: Equatable {
   }
 }
 
-/// Shapes as texts: `MULTIPOINT (1 2, 3 4)`, `BBOX (west, east, north, south)`.
+/// Parses well-known text (WKT): `MULTIPOINT (1 2, 3 4)`, `BBOX (west, east, north, south)`.
 private struct ShapeText {
   private let text: [UInt8]
   private var place = 0
@@ -171,7 +170,7 @@ private struct ShapeText {
     return String(decoding: text[start..<place], as: UTF8.self)
   }
 
-  /// - Returns: the same as JSON has it.
+  /// - Returns: the equivalent GeoJSON.
   mutating func shape(depth: Int = 0) throws(SearchFault) -> JSON {
     let type = word().lowercased()
     if type == "geometrycollection" {
@@ -190,14 +189,14 @@ private struct ShapeText {
         "type": "envelope", "coordinates": [[numbers[0], numbers[2]], [numbers[1], numbers[3]]],
       ]
     }
-    // Each point of several may stand in brackets.
+    // Each point of a multipoint may have its own parentheses.
     if type == "multipoint" {
       places = .array(places.list.map { $0.list.count == 1 ? $0.list[0] : $0 })
     }
     return ["type": .string(type), "coordinates": places]
   }
 
-  /// What stands in brackets: lists, or places of numbers.
+  /// Parses a parenthesized list of coordinates or nested lists.
   private mutating func list(depth: Int) throws(SearchFault) -> JSON {
     guard skip(UInt8(ascii: "(")), depth < 5 else { throw fault() }
     var elements: [JSON] = []

@@ -2,9 +2,11 @@ import EngineAPI
 import Geo
 
 extension QueryCompiler {
-  /// Documents whose shapes or places lie to another shape as a request says: `geo_shape`.
+  /// Compiles `geo_shape`, which matches shapes and points by their spatial relation to a query
+  /// shape.
   ///
-  /// Shapes are read where documents have them, each time: a map of a few thousand is no more.
+  /// Shapes are not indexed. Each query parses them from `_source`, which is adequate for a few
+  /// thousand documents.
   func geoShape(_ outer: Options, _ boost: Float) throws(SearchFault) -> Plan {
     let ignoresUnmapped = try outer.flag("ignore_unmapped") ?? false
     let (name, json) = try Self.field(in: outer, "geo_shape")
@@ -43,7 +45,7 @@ extension QueryCompiler {
     }
   }
 
-  /// `shape`, or one that stands in a document: `indexed_shape`.
+  /// Returns the query shape: an inline `shape`, or an `indexed_shape` stored in a document.
   private func wantedShape(_ options: Options) throws(SearchFault) -> GeoShape {
     if let json = options.json("shape") { return try GeoShape(json) }
     let json = try options.nested("indexed_shape", of: .query("geo_shape")) {
@@ -61,7 +63,7 @@ extension QueryCompiler {
   }
 
   func geoDistance(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
-    // Elasticsearch, too, measures along the great circle whatever this says.
+    // Like Elasticsearch, always use the great-circle distance, regardless of `distance_type`.
     _ = try options.choice("distance_type", ["arc", "plane"])
     guard let text = try options.text("distance") else {
       throw .parsing("geo_distance requires 'distance' to be specified")
@@ -131,7 +133,7 @@ extension Processor {
     "circle": circle
   ]
 
-  /// Makes a polygon of a circle, which no edge leaves by more than an allowed distance.
+  /// The `circle` processor: approximates a circle with a polygon, within `error_distance`.
   private static func circle(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
     -> Action
   {
@@ -152,7 +154,7 @@ extension Processor {
         center.count >= 2, let x = center[0].double, let y = center[1].double,
         let radius = json["radius"]?.text.flatMap(Distance.metres), radius > 0
       else { throw .illegalArgument("invalid circle definition in [\(field)]") }
-      // The cosine of half an edge's angle, by its series: edges are short.
+      // Half the angle that an edge spans, from the small-angle approximation of the cosine.
       let half = (2 * min(distance / radius, 0.5)).squareRoot()
       let count = min(1000, max(4, Int((Double.pi / half).rounded(.up))))
       let degree = type == "shape" ? 1 : 111_195.0

@@ -5,7 +5,7 @@ enum GreekStemmer {
   typealias Word = SuffixRules.Word
 
   /// `endings | text stems | …`: removes an ending, then appends the first text whose stems include
-  /// what is left. `-stem` matches the end of a stem, and `_` is the empty text.
+  /// the remainder. `-stem` matches the end of a stem, and `_` is the empty text.
   private struct Step {
     let endings: SuffixRules
     let exceptions: [(text: Word, stems: [Word])]

@@ -68,7 +68,7 @@ struct LightStemmer: Sendable {
   /// Stops after the first step that applies.
   private static func first(_ steps: Step...) -> Step { { word in steps.contains { $0(&word) } } }
 
-  /// Applies a step, and lets ``first(_:)`` go on.
+  /// Applies a step but reports no match, so that ``first(_:)`` continues.
   private static func passing(_ step: @escaping Step) -> Step { { step(&$0) && false } }
 
   /// Applies the second step only if the first applied.

@@ -5,7 +5,7 @@ import TextAnalysis
 enum Stemmers {
   typealias Stem = ([UInt8]) -> [UInt8]
 
-  /// - Returns: nil if there is no such type.
+  /// - Returns: nil if `type` is not a stemming filter.
   static func filter(_ type: String, _ options: Options) throws(SearchFault) -> TokenFilter? {
     switch type {
     case "stemmer", "snowball":

@@ -36,8 +36,9 @@ struct SuffixRules: Sendable {
   }
 
   /// - Parameters:
-  ///   - start: the position where the region begins that an ending must be in.
-  ///   - accepts: decides by the letters before the matching ending. No other ending is tried.
+  ///   - start: the start of the region that must contain the ending.
+  ///   - accepts: tests the letters before the matching ending. If it fails, no other ending is
+  ///     tried.
   /// - Returns: whether a rule was applied.
   @discardableResult
   func apply(

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Suggests the inputs of a `completion` field that start with a prefix, the heaviest first.
+/// Suggests the inputs of a `completion` field that start with a prefix, highest weight first.
 struct CompletionSuggester {
   private struct Context {
     var name: String
@@ -129,7 +129,7 @@ struct CompletionSuggester {
   }
 
   /// Returns a function that gives the boost of an input, or nil if it does not match. A fuzzy
-  /// match is boosted by the number of leading characters that are right.
+  /// match is boosted by the length of its exactly matching prefix.
   private func booster(_ wanted: String) -> (String) -> Float? {
     guard var fuzziness = fuzzy?.fuzziness, var lengthMin = fuzzy?.lengthMin else {
       return { $0.utf8.starts(with: wanted.utf8) ? 0 : nil }
@@ -148,7 +148,7 @@ struct CompletionSuggester {
     }
   }
 
-  /// The contexts of an input that the request asks for, with the boosts that it gives them.
+  /// Returns the input's contexts that the request selects, with their boosts.
   private func matchedContexts(
     _ value: FieldValue.Completion, _ document: StoredDocument?, _ field: Field
   )

@@ -4,12 +4,12 @@ import EngineAPI
 /// phrase scores by how similar its words are to those typed and how probable an n-gram language
 /// model finds them.
 ///
-/// **Source:** Elasticsearch's reference, Phrase suggester; Brants and others, "Large Language
-/// Models in Machine Translation", for stupid backoff.
+/// **Source:** Elasticsearch's reference, Phrase suggester; Brants et al., "Large Language Models
+/// in Machine Translation", for stupid backoff.
 struct PhraseSuggester {
   private struct Candidate {
     var term: [UInt8]
-    /// The probability that the typed word stands for this one.
+    /// The probability that the user meant this candidate when typing the word.
     var likelihood: Double
     var count: Double
     var isTyped = false
@@ -43,7 +43,7 @@ struct PhraseSuggester {
   /// The number of tokens in the field, and of distinct terms.
   private let totals: (tokens: Double, terms: Double)
 
-  /// The template of `collate`: a query, or a script object that has it.
+  /// Returns the `collate` template, given as a query or as a script object that contains one.
   private static func template(_ json: JSON) throws(SearchFault) -> JSON {
     guard json["source"] != nil || json["inline"] != nil else { return json }
     return try Options.read(json, of: .object("script")) { (options) throws(SearchFault) in
@@ -147,7 +147,7 @@ struct PhraseSuggester {
     return try best.gathered { (path, score) throws(SearchFault) in try option(path, score) }
   }
 
-  /// The typed word, then its corrections.
+  /// Returns the typed word followed by its corrections.
   private func candidates(for word: [UInt8]) throws(SearchFault) -> [Candidate] {
     let count = Double(generators.first?.source.occurrenceCount(of: word) ?? 0)
     var result = [Candidate(term: word, likelihood: typedLikelihood, count: count, isTyped: true)]

@@ -9,7 +9,7 @@ struct SpellChecker {
   enum Mode: String, CaseIterable { case missing, popular, always }
 
   let mode: Mode
-  /// A count of documents, or below 1 a share of them.
+  /// The minimum document frequency: a count, or a fraction of all documents if below 1.
   var frequencyMin: Float
   private let frequencyMax: Float
   private let sortsByFrequency: Bool
@@ -20,7 +20,7 @@ struct SpellChecker {
   private let prefixLength: Int
   private let lengthMin: Int
 
-  /// - Parameter options: of a `term` suggester, or of a `direct_generator`.
+  /// - Parameter options: the options of a `term` suggester or a `direct_generator`.
   init(_ options: Options) throws(SearchFault) {
     mode = try options.choice("suggest_mode", Mode.self) ?? .missing
     sortsByFrequency = try options.choice("sort", ["score", "frequency"]) == "frequency"
@@ -63,7 +63,7 @@ struct SpellChecker {
         }
       }
     }
-    // Terms with two edits are considered only if there are few with one.
+    // Terms at edit distance 2 are considered only if there are too few at distance 1.
     let enough = countMax * inspectionFactor
     if found.count(where: { $0.distance == 1 }) >= enough { found.removeAll { $0.distance > 1 } }
     return Array(found.map(\.correction).sorted(by: isBefore).prefix(countMax))

@@ -117,7 +117,7 @@ struct TermSource {
     targets.reduce(0) { $0 + $1.compiler.frequency(of: term, in: field.name) }
   }
 
-  /// How often a term occurs in all documents together.
+  /// Returns the total number of occurrences of a term in all documents.
   func occurrenceCount(of term: [UInt8]) -> Int {
     targets.flatMap(\.readers).reduce(0) { sum, reader in
       guard let terms = reader.segment.fields[field.name]?.terms, let number = terms.find(term)

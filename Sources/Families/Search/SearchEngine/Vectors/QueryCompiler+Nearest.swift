@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension QueryCompiler {
-  /// The documents whose vectors are nearest to one: `knn`.
+  /// Compiles `knn`, which finds the documents whose vectors are nearest to the query vector.
   func nearest(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
     try options.unsupported("query_vector_builder", "inner_hits")
     // Vectors are never quantized, so there is nothing to rescore.
@@ -59,7 +59,8 @@ extension QueryCompiler {
       })
   }
 
-  /// Those that are there and that all filters find. An object is found where its document is.
+  /// Returns the live documents that pass all filters. A nested object passes if its root document
+  /// does.
   private func wantedDocuments(_ filters: [Plan], _ reader: SegmentReader) throws(SearchFault)
     -> DocumentBits
   {

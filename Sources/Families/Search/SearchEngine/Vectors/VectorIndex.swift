@@ -3,16 +3,17 @@ import Vectors
 
 /// The vectors of one field in a segment.
 ///
-/// A small set is searched exhaustively. A large one gets an HNSW graph at its first search, so an
+/// A small set is searched exhaustively. A large one gets an HNSW graph on its first search, so an
 /// index that is never searched by vector does not pay for it.
 final class VectorIndex {
   let similarity: VectorSimilarity
-  /// Ascending; a document's position is the number of its vector.
+  /// The documents with a vector, in ascending order. Position `i` holds the document of vector
+  /// `i`.
   let documents: [UInt32]
   private var vectors: VectorSet
   private var graph = HNSWIndex(linkCountMax: 16, choiceCount: 100)
 
-  /// - Returns: nil if there are none.
+  /// - Returns: nil if there are no vectors.
   init?(_ byDocument: [UInt32: [Float]], _ field: Field) {
     guard !byDocument.isEmpty else { return nil }
     similarity = field.vectorSimilarity
@@ -30,10 +31,11 @@ final class VectorIndex {
     return place < count && documents[place] == document ? vectors[place] : nil
   }
 
-  /// The nearest documents, in order of nearness.
+  /// Returns the nearest documents, closest first.
   /// - Parameters:
-  ///   - count: how many are looked for; of a graph, more of them make the answer surer.
-  ///   - wanted: those that may be found.
+  ///   - count: the number of neighbors to find. A larger count improves the recall of a graph
+  ///     search.
+  ///   - wanted: the documents that are eligible as results.
   func nearest(
     to vector: [Float], count: Int, among wanted: DocumentBits, _ budget: StatementBudget
   ) throws(SearchFault) -> [(document: UInt32, closeness: Float)] {
@@ -46,7 +48,7 @@ final class VectorIndex {
       let found = graph.nearest(to: target, count: count, in: vectors).filter {
         wanted[documents[$0.number]]
       }
-      // Where most of the near ones may not be found, all are looked through.
+      // If the filter rejected most of the neighbors, fall back to an exhaustive search.
       if found.count * 2 >= min(count, wanted.count) {
         return found.map { (documents[$0.number], $0.closeness) }
       }

@@ -1,6 +1,6 @@
 import Vectors
 
-/// How alike two vectors are, by the names of mappings.
+/// A vector similarity function. The raw values are the names used in mappings.
 enum VectorSimilarity: String, CaseIterable {
   case cosine
   case dotProduct = "dot_product"
@@ -15,8 +15,8 @@ enum VectorSimilarity: String, CaseIterable {
     }
   }
 
-  /// What a hit's score is; never below 0.
-  /// - Parameter closeness: as ``VectorSet`` compares: greater is nearer.
+  /// Converts closeness to a hit's score, which is never negative.
+  /// - Parameter closeness: ``VectorSet``'s measure, in which greater means nearer.
   func score(_ closeness: Float) -> Float {
     switch self {
     case .cosine, .dotProduct: max(0, (1 + closeness) / 2)
@@ -25,7 +25,7 @@ enum VectorSimilarity: String, CaseIterable {
     }
   }
 
-  /// What a request's least similarity is in the same measure.
+  /// Converts a request's `similarity` threshold to closeness.
   func closeness(ofSimilarity similarity: Float) -> Float {
     self == .euclidean ? -similarity * similarity : similarity
   }

@@ -1,13 +1,15 @@
 import ChangeCapture
 import EngineAPI
 
-/// A document for each row. The change's number is its version, so an older one is refused.
+/// A CDC target that stores each row as a document. The change's sequence number is the external
+/// version, so a stale change is rejected.
 struct SearchTarget: ChangeTarget {
   let family = "search"
 
   private func index(_ shape: FlowShape) -> String { shape.plainName.lowercased() }
 
-  /// PostgreSQL's types whose values Elasticsearch would guess wrongly from the first of them.
+  /// Explicit mappings for PostgreSQL types that dynamic mapping could infer wrongly from the first
+  /// value.
   private static let types = [
     "smallint": "long", "integer": "long", "bigint": "long", "numeric": "double", "real": "double",
     "double precision": "double", "boolean": "boolean", "date": "date",
@@ -51,12 +53,12 @@ struct SearchTarget: ChangeTarget {
     let path = "/\(index(shape))/_doc/\(Self.escaped(change.name))"
     let version = "?version=\(change.number)&version_type=external"
     guard let row = change.row else { return [.text("DELETE \(path)\(version)")] }
-    // A field of this name is Elasticsearch's own.
+    // `_id` is a reserved metadata field in Elasticsearch.
     let fields = row.filter { $0.name != "_id" }
     return [.text("PUT \(path)\(version)\n\(JSON.object(fields).serialized())")]
   }
 
-  /// For a path: all but letters and digits as `%2F`.
+  /// Percent-encodes every byte except ASCII letters and digits, for use in a URL path.
   private static func escaped(_ text: String) -> String {
     text.utf8.map { byte in
       ASCII.isLetter(byte) || ASCII.isDigit(byte)

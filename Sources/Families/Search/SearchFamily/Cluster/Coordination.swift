@@ -146,7 +146,7 @@ final class Coordination {
     return Response(status: response.status, .object(changed))
   }
 
-  /// Waits for the required copies of new indices, and a moment for the remaining ones.
+  /// Waits for the required copies of new indices, and briefly for the remaining ones.
   private func awaitShards(of names: [String], _ plan: RequestPlan, done: @escaping (Bool) -> Void)
   {
     func areActive() -> Bool {
@@ -203,7 +203,7 @@ final class Coordination {
     return (text, Int(text) ?? total)
   }
 
-  /// Why a batch cannot be sent now; nil if it can.
+  /// Returns the failure that blocks a batch; nil if it can be sent now.
   private func obstacle(to batch: ShardBatch, _ plan: RequestPlan) -> ClusterFailure? {
     guard node.master != nil else { return .noMaster }
     guard let shard = node.state[batch.shard], let index = node.state.indices[batch.shard.index]
@@ -301,7 +301,7 @@ final class Coordination {
     }
   }
 
-  /// Each side briefly waits for the other's cluster state, so that both know the same fields.
+  /// Each side briefly waits for the other's cluster state, so that both have the same mapping.
   private func send(
     _ question: ShardRequest, to target: Int, done: @escaping (ShardReply?) -> Void
   ) {

@@ -120,7 +120,7 @@ struct AllocationSnapshot: Snapshot {
     var index: String
     var shard: Int
     var term: Int
-    /// By node.
+    /// The shard's copy on each node; nil where the node has none.
     var copies: [Copy?]
     var unassignedCount: Int
   }

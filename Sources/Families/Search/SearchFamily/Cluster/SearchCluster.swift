@@ -9,9 +9,9 @@ import Topologies
 ///     client ─► coordinator ─► primary ─► every in-sync replica
 ///                                 └─► master: removes a failed copy from the in-sync set
 ///
-/// A node's disk holds the first cluster state (`initial-state`), the number of its starts
-/// (`incarnation`), the Raft log of later states (`state-…`), and in its data folder the files of
-/// each shard copy (`UUID.SHARD.…`).
+/// A node's disk holds the first cluster state (`initial-state`), its start count (`incarnation`),
+/// the Raft log of later states (`state-…`), and in its data folder the files of each shard copy
+/// (`UUID.SHARD.…`).
 ///
 /// **Source:** Elasticsearch 7.10, "Reading and writing documents" and "Discovery and cluster
 /// formation". Differs: the masters run Raft instead of Elasticsearch's similar protocol.

@@ -13,7 +13,7 @@ extension SearchNode {
     return leader
   }
 
-  /// On the leader: whether a node has responded recently.
+  /// On the leader, returns whether a node has responded recently.
   func hears(_ node: Int) -> Bool {
     node == id || duties.heardAt[node].map { network.now - $0 < Self.faultTimeout } ?? false
   }
@@ -25,8 +25,8 @@ extension SearchNode {
 
   private var peers: [Int] { cluster.present.map(\.id).filter { $0 != id } }
 
-  /// Without a leader, asks the other nodes for theirs. Starts an election if a majority has none
-  /// and would vote for this node.
+  /// If no leader is known, polls the other nodes for one. Starts an election if a majority has no
+  /// leader and would vote for this node.
   func discover() {
     guard leader == nil else { return join() }
     let term = model.raft[id]?.currentTerm

@@ -3,21 +3,21 @@ import SearchEngine
 import Simulation
 import Topologies
 
-/// A change to the cluster state that waits for its turn on the master.
+/// A cluster state update that is queued on the master.
 struct MasterTask {
   var editCatalog: ((NodeCatalog) -> Void)?
   var editState: ((inout ClusterState) -> Void)?
-  /// Gets whether the change was committed.
+  /// Called with whether the change was committed.
   var done: (Bool) -> Void = { _ in }
 }
 
-/// What a node keeps in memory as the master.
+/// The in-memory state of the elected master.
 struct MasterDuties {
   var tasks: [MasterTask] = []
   var isPublishing = false
   var isChangingVoters = false
   var heldUntil: Tick = 0
-  /// By node: when it last responded, and when it left.
+  /// The time of each node's last response. `leftAt` is the time at which each node left.
   var heardAt: [Int: Tick] = [:]
   var leftAt: [Int: Tick] = [:]
 }
@@ -170,7 +170,7 @@ extension SearchNode {
   }
 
   /// Waits until every member has applied the current state.
-  /// - Parameter done: gets false after the timeout.
+  /// - Parameter done: called with false on timeout.
   func awaitAcknowledgments(atMost timeout: Tick, done: @escaping (Bool) -> Void) {
     let version = state.version
     var missing = Set(state.nodes.filter { $0 != id })

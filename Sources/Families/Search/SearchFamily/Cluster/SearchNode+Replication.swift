@@ -6,12 +6,12 @@ import Topologies
 /// Primary-backup replication of one shard, and peer recovery.
 ///
 /// A primary acknowledges a write only when every node in the in-sync set has it. A copy that
-/// cannot get the write must first leave that set, which only the master can do, and only for the
-/// primary of the current term. A replaced primary can therefore acknowledge nothing that its
-/// successor lacks.
+/// cannot get the write must first leave that set. Only the master can remove it, and only at the
+/// request of the current term's primary. A replaced primary therefore cannot acknowledge a write
+/// that its successor lacks.
 extension SearchNode {
   /// Runs a batch on the primary.
-  /// - Parameter respond: gets nil if the coordinator must try again.
+  /// - Parameter respond: called with nil if the coordinator must retry.
   func write(_ batch: ShardBatch, requiredCopies: Int, respond: @escaping (ShardBatch?) -> Void) {
     guard let copy = copies[batch.shard], let group = copy.group, let shard = state[batch.shard],
       shard.primary?.isStarted == true, shard.activeCount >= requiredCopies, master != nil
@@ -73,7 +73,7 @@ extension SearchNode {
     }
   }
 
-  /// Takes the primary's next steps.
+  /// Advances replication on the primary.
   private func replicate(_ copy: ShardCopy) {
     guard !isStopped, let group = copy.group, let shard = state[copy.store.id] else { return }
     guard shard.primary?.isStarted == true else {
@@ -115,7 +115,7 @@ extension SearchNode {
     copy.store.trimHistory(keepingFrom: checkpoint)
   }
 
-  /// Tells the master that a node's copy has recovered, or that it is stale.
+  /// Reports to the master that a node's copy has recovered, or that it is stale.
   /// - Parameter assignment: nil for a stale copy.
   private func report(
     _ node: Int, startedAs assignment: Int?, of copy: ShardCopy, _ group: ReplicationGroup
@@ -177,7 +177,7 @@ extension SearchNode {
 
   private enum TransferReply {
     case stored(ShardPosition)
-    /// The replica is at another position than the primary assumed.
+    /// The replica's position differs from the one that the primary assumed.
     case mismatch(ShardPosition)
     /// The sender is not this copy's primary in the replica's cluster state.
     case rejected

@@ -3,7 +3,7 @@ import SearchEngine
 import Simulation
 import Topologies
 
-/// Keeps the node's shard copies in line with the routing table, and answers reads.
+/// Reconciles the node's shard copies with the routing table, and serves reads.
 extension SearchNode {
   var sortedCopies: [ShardCopy] {
     copies.sorted { ($0.key.index, $0.key.number) < ($1.key.index, $1.key.number) }.map(\.value)

@@ -13,11 +13,12 @@ struct TransportCall {
   var heardAt: Tick
 }
 
-/// Requests between nodes, as over TCP: lost messages are sent again, and run at most once.
+/// Node-to-node requests with TCP-like semantics: lost messages are retransmitted, and each request
+/// runs at most once.
 extension SearchNode {
   /// - Parameters:
   ///   - handle: runs on the receiver, which can respond later.
-  ///   - done: gets nil if the connection closes, or if the receiver leaves or stays silent.
+  ///   - done: called with nil if the connection closes, or if the receiver leaves or times out.
   func call<Reply>(
     _ verb: String, to receiver: Int, isToMaster: Bool = false,
     handle: @escaping (SearchNode, @escaping (Reply?) -> Void) -> Void,
@@ -26,7 +27,7 @@ extension SearchNode {
     guard !isStopped else { return }
     serial += 1
     let number = serial
-    // The receiver's memory of this request.
+    // The receiver's deduplication state for this request.
     var handledBy: Int?
     var response: Reply??
     func finish(_ reply: Reply?) { if calls.removeValue(forKey: number) != nil { done(reply) } }
@@ -93,10 +94,11 @@ extension SearchNode {
     }
   }
 
-  /// Calls the master, and the next one if it fails. Then waits for the state that it responded in.
+  /// Calls the master, retrying with its successor on failure. Then waits for the cluster state
+  /// version of its response.
   /// - Parameters:
-  ///   - deadline: until when to wait for a master.
-  ///   - done: gets nil if there was none.
+  ///   - deadline: the time at which to stop waiting for a master.
+  ///   - done: called with nil if no master was found.
   func askMaster<Reply>(
     _ verb: String, deadline: Tick,
     handle: @escaping (SearchNode, @escaping (Reply?) -> Void) -> Void,
@@ -124,7 +126,7 @@ extension SearchNode {
     }
   }
 
-  /// Has the master change the metadata, and publish the changes.
+  /// Asks the master to change the metadata and publish the result.
   /// - Parameter edit: runs on the master, with a draft of its catalog.
   func editMetadata<Reply>(
     _ verb: String, deadline: Tick, edit: @escaping (NodeCatalog, ClusterView) -> Reply,

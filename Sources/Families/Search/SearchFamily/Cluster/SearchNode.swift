@@ -17,7 +17,7 @@ final class SearchNode {
   let network: ClusterNetwork
   private(set) var catalog: NodeCatalog
   private(set) var state = ClusterState()
-  /// The Raft index of the entry that made ``state``.
+  /// The index of the Raft entry that produced ``state``.
   private(set) var stateIndex = 0
   private(set) var isStopped = false
   private(set) var hasJoined = false
@@ -27,7 +27,7 @@ final class SearchNode {
   var waiters: [(number: Int, isReady: () -> Bool, done: (Bool) -> Void)] = []
   var serial = 0
 
-  /// The leader of the Raft group, as far as this node knows.
+  /// This node's current belief about which node leads the Raft group.
   var leader: Int?
   var previousLeader: Int?
   /// Whether the leader reported that it can reach a majority.
@@ -87,7 +87,7 @@ final class SearchNode {
 
   // MARK: - Waiting
 
-  /// Waits for a condition on the cluster state or the master. `done` can run at once.
+  /// Waits for a condition on the cluster state or the master. `done` may be called immediately.
   func wait(
     atMost timeout: Tick, until isReady: @escaping () -> Bool, done: @escaping (Bool) -> Void
   ) {

@@ -6,27 +6,27 @@ final class ShardCopy {
   let store: ShardStore
   /// The ID of its assignment in the routing table.
   let assignment: Int
-  /// Set while it is the primary.
+  /// The replication group; set while this copy is the primary.
   var group: ReplicationGroup?
-  /// The primary's last message, so that an older one cannot undo it.
+  /// The latest message received from the primary, so that an older one cannot undo it.
   var lastMessage = (term: 0, serial: 0)
 
   init(_ store: ShardStore, assignment: Int) { (self.store, self.assignment) = (store, assignment) }
 }
 
-/// What a primary knows of the other copies during one primary term.
+/// A primary's view of the other copies during one primary term.
 final class ReplicationGroup {
   final class Replica {
     let assignment: Int
-    /// The position that it reported last.
+    /// The position that the replica last reported.
     var position: ShardPosition?
-    /// It has the primary's operations before this sequence number.
+    /// The replica has all of the primary's operations below this sequence number.
     var matched: Int64?
-    /// Set once its recovery has copied the data. From then on writes wait for it, and it is
+    /// Set once recovery has copied the data. From then on writes wait for the replica, which is
     /// reported as started when it reaches this sequence number.
     var startsAt: Int64?
     var isBusy = false
-    /// It rejected a message. The next attempt waits for a new cluster state or a second.
+    /// The replica rejected a message. The retry waits for a new cluster state or for one second.
     var isResting = false
     var hasFailed = false
 
@@ -41,15 +41,15 @@ final class ReplicationGroup {
     /// The nodes of the replicas that it was sent to.
     let targets: [Int]
     let startedAt: Tick
-    /// Gets nil if the coordinator must try again.
+    /// Called with nil if the coordinator must retry.
     let respond: (ShardBatch?) -> Void
   }
 
   let term: Int
-  /// By node.
+  /// The replicas, keyed by node.
   var replicas: [Int: Replica] = [:]
   var writes: [Write] = []
-  /// The nodes about which a report is on its way to the master.
+  /// The nodes for which a report to the master is in flight.
   var reported: Set<Int> = []
 
   init(term: Int) { self.term = term }

@@ -1,9 +1,9 @@
 import EngineAPI
 import Storage
 
-/// Checkpoints: what the log holds goes to the files, and the log begins anew.
+/// Checkpoints, which flush logged changes to the data files and truncate the WAL.
 extension Broker {
-  /// Makes every partition's file durable, notes all that is known, and drops the log before it.
+  /// Syncs every partition file, writes the broker's state, and truncates the WAL before it.
   func checkpoint() throws(StorageError) {
     try heal()
     try log.sync()
@@ -16,7 +16,8 @@ extension Broker {
     directSizeBytes = 0
   }
 
-  /// A checkpoint that no user has asked for: if the disk refuses, it waits until there is more.
+  /// Runs an automatic checkpoint. If the disk fails, it is postponed until more data has been
+  /// written.
   func checkpointQuietly() {
     do throws(StorageError) { try checkpoint() } catch {
       log.postponeCheckpoint()
@@ -24,7 +25,7 @@ extension Broker {
     }
   }
 
-  /// Hands every partition's buffer to its file, and makes the files durable.
+  /// Flushes every partition's buffer to its file and syncs the files.
   func syncFiles() throws(StorageError) {
     try onDisk { () throws(DiskError) in
       var hasNewNames = false
@@ -57,7 +58,7 @@ extension Broker {
     }
   }
 
-  /// Makes all of a partition durable in its file, as its active segment must be to be closed.
+  /// Syncs a partition's file, which is required before its active segment is rolled.
   func seal(_ partition: PartitionLog) throws(EngineError) {
     do throws(DiskError) {
       try partition.sync()
@@ -71,7 +72,7 @@ extension Broker {
 }
 
 extension StreamTopic {
-  /// As it would be made again.
+  /// The record that would recreate this topic.
   var record: Change.TopicRecord {
     Change.TopicRecord(
       number: number, name: name, partitionCount: partitions.count,
@@ -82,7 +83,7 @@ extension StreamTopic {
 }
 
 extension PartitionLog {
-  /// Nothing is known of it but that it is there.
+  /// Whether the partition is still in its initial state, with no records and no producers.
   var isUntouched: Bool { isEmpty && endOffset == 0 && producers.entries.isEmpty }
 
   var list: Change.SegmentList {

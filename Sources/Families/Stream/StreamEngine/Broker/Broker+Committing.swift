@@ -1,13 +1,14 @@
 import EngineAPI
 import Storage
 
-/// From a set of changes to the state: the log first, then memory.
+/// Commits a change set: writes it to the WAL, then applies it in memory.
 extension Broker {
-  /// Unsynced records are handed to the disk when there are so many bytes of them.
+  /// The size at which buffered, unsynced WAL records are written to the disk.
   private static let bufferSizeBytesMax = 1 << 20
 
-  /// Makes changes durable, all or none of them, and applies them.
-  /// - Parameter isSynced: false leaves records to the next sync: a power cut may take them back.
+  /// Makes a change set durable atomically and applies it.
+  /// - Parameter isSynced: if false, records wait for the next sync and a power failure can lose
+  ///   them.
   func commit(_ set: ChangeSet, isSynced: Bool = true) throws(EngineError) {
     guard !set.isEmpty else { return }
     if let gateway { return try gateway.commit(set) }
@@ -25,7 +26,7 @@ extension Broker {
     if log.isCheckpointDue { checkpointQuietly() }
   }
 
-  /// The partitions that reach their `flush.messages` with the records of a set.
+  /// Returns the partitions that reach their `flush.messages` limit with the records in `set`.
   private func partitionsDueForSync(_ set: ChangeSet) -> [PartitionLog] {
     set.changes.compactMap { change in
       guard case .appended(let place, let batch) = change, let partition = partition(at: place),
@@ -38,14 +39,14 @@ extension Broker {
   }
 
   private func writeSynced(_ payload: [UInt8]) throws(StorageError) {
-    // What others wait for is not to be taken back with a change that fails.
+    // Sync earlier records first, so that rolling back a failed write does not discard them.
     if log.unsyncedRecordCount > 0 { try log.sync() }
     log.append(payload)
     do throws(StorageError) { try log.sync() } catch {
       isRollBackDue = true
       let cause = error
       do throws(StorageError) { try heal() } catch {
-        // It is tried again before the next change.
+        // The rollback is retried before the next change.
       }
       throw cause
     }
@@ -60,14 +61,15 @@ extension Broker {
     }
   }
 
-  /// Takes a refused record out of the log, before anything is written behind it.
+  /// Removes a failed record from the WAL before anything is appended after it.
   func heal() throws(StorageError) {
     guard isRollBackDue else { return }
     try log.rollBackToDurable()
     isRollBackDue = false
   }
 
-  /// A batch that is so large that the log would only cost time: it goes to its file at once.
+  /// Appends a large batch directly to its partition file, bypassing the WAL to avoid writing it
+  /// twice.
   func appendDirectly(
     _ batch: UnsafeRawBufferPointer, _ header: BatchHeader, to partition: PartitionLog,
     isSynced: Bool
@@ -118,7 +120,7 @@ extension Broker {
     }
   }
 
-  /// Changes that mean the same when they are made and when the log is read again.
+  /// Applies the changes that are handled identically at commit time and during WAL replay.
   func applyPlain(_ change: Change) {
     switch change {
     case .topicConfigured(let number, let changes):
@@ -150,14 +152,14 @@ extension Broker {
       disk: environment.disk)
   }
 
-  /// What is left is found and removed by the next opening.
+  /// Deletes segment files, ignoring errors. The next startup removes any that remain.
   private func removeFiles(of all: [(PartitionLog, [LogSegment])]) {
     for (partition, segments) in all {
       do throws(DiskError) { try partition.removeFiles(of: segments) } catch { continue }
     }
   }
 
-  /// Keeps groups and transactions in step with their topics.
+  /// Updates group and transaction state from a batch appended to an internal topic.
   private func note(
     _ batch: UnsafeRawBufferPointer, _ header: BatchHeader, in place: LogPlace
   ) throws(EngineError) {
@@ -170,7 +172,7 @@ extension Broker {
     }
   }
 
-  /// Reads what groups and transactions were.
+  /// Rebuilds group and transaction state from the internal topics.
   func readInternalTopics() throws(EngineError) {
     groups.removeAll()
     transactions.removeAll()

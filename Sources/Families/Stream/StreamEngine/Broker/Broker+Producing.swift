@@ -1,32 +1,32 @@
 import EngineAPI
 import Storage
 
-/// The number of a producer, and which of its lives this is.
+/// A producer ID and its epoch.
 struct ProducerIdentity: Equatable, Sendable {
   var id: Int64
   var epoch: Int16
 }
 
-/// Records on their way into one partition, and how they are to be written.
+/// Records to append to one partition, with their batch attributes.
 struct Outgoing {
   var messages: [Message]
-  /// Nil for a producer without idempotence.
+  /// The producer's identity; nil if the producer is not idempotent.
   var producer: ProducerIdentity?
   var baseSequence: Int32 = -1
   var isTransactional = false
   var compression = CompressionType.none
 }
 
-/// Where a batch has gone.
+/// The partition and offsets assigned to a batch.
 struct Placement: Equatable {
   var partition: Int
   var baseOffset: Int64
   var lastOffset: Int64
-  /// The batch was there already.
+  /// Whether the batch is a retry of one that is already in the log.
   var isDuplicate = false
 }
 
-/// The checks of produced records, whether a driver, a command, a tool or a query sends them.
+/// Validation of produced records, whether a driver, a command, a tool or a query sends them.
 ///
 /// **Source:** Kafka's `LogValidator` and `UnifiedLog.analyzeAndValidateRecords`.
 extension PartitionLog {
@@ -48,12 +48,12 @@ extension PartitionLog {
   }
 }
 
-/// Appending what producers send.
+/// Appends produced records.
 extension Broker {
-  /// Batches from this size on are not written twice.
+  /// Batches of at least this size bypass the WAL, so that they are not written twice.
   static let directBatchSizeBytes = 64 << 10
 
-  /// Puts a batch for a partition together.
+  /// Builds a record batch for a partition.
   func batch(_ outgoing: Outgoing, for partition: PartitionLog) throws(EngineError) -> [UInt8] {
     let settings = partition.settings
     var builder = BatchBuilder(
@@ -77,8 +77,8 @@ extension Broker {
     return Array(builder.bytes)
   }
 
-  /// Adds a batch to what a statement changes.
-  /// - Returns: where it will be, or where it is already.
+  /// Adds a batch to a statement's change set.
+  /// - Returns: the offsets that the batch will get, or its existing offsets if it is a duplicate.
   func stage(
     _ outgoing: Outgoing, for partition: PartitionLog, in set: inout ChangeSet
   ) throws(EngineError) -> Placement {
@@ -101,7 +101,7 @@ extension Broker {
       lastOffset: header.lastOffset)
   }
 
-  /// Adds a whole batch, in a new segment if the active one is full.
+  /// Stages an encoded batch, rolling the active segment first if it is full.
   func stage(
     _ batch: [UInt8], _ header: BatchHeader, for partition: PartitionLog, in set: inout ChangeSet
   ) throws(EngineError) {
@@ -123,7 +123,7 @@ extension Broker {
     set.add(.appended(partition.place, batch))
   }
 
-  /// Adds records of the broker's own to an internal topic.
+  /// Stages broker-generated records for an internal topic.
   func stage(
     _ messages: [Message], for partition: PartitionLog?, in set: inout ChangeSet,
     producer: ProducerIdentity? = nil
@@ -140,8 +140,8 @@ extension Broker {
     try stage(batch, header, for: partition, in: &set)
   }
 
-  /// Adds the end of a transaction to a partition.
-  /// - Returns: its offset.
+  /// Stages a transaction's commit or abort marker for a partition.
+  /// - Returns: the marker's offset.
   @discardableResult
   func stage(
     _ marker: TransactionMarker, of producer: ProducerIdentity, for partition: PartitionLog,
@@ -159,8 +159,8 @@ extension Broker {
 
   // MARK: - Topics
 
-  /// Puts a new topic together, without making it.
-  /// - Parameter number: of the topic, where the set makes more than one.
+  /// Stages the creation of a topic. The topic exists once the set is committed.
+  /// - Parameter number: the topic's number, needed when one set creates several topics.
   func newTopic(
     _ name: String, partitionCount: Int, configuration: [ConfigurationChange], number: Int? = nil,
     in set: inout ChangeSet

@@ -1,11 +1,12 @@
 import EngineAPI
 import Storage
 
-/// Opening: the newest checkpoint, the files as far as they are whole, the log behind them.
+/// Crash recovery: loads the latest checkpoint, scans the valid part of each segment file, and
+/// replays the WAL.
 extension Broker {
   static let checkpoints = CheckpointFormat(name: "checkpoint", magic: "LOUPEST1")
 
-  /// Brings topics and partitions to what the disk holds. It writes nothing.
+  /// Recovers topics and partitions from disk without writing anything.
   /// - Parameter records: the log records that follow the checkpoint.
   func recover(_ records: [[UInt8]]) throws(StorageError) {
     let names = Set(try onDisk { () throws(DiskError) in try environment.disk.names() })
@@ -23,7 +24,7 @@ extension Broker {
       if case .topicDeleted(let number) = $0 { number } else { nil }
     }
     let gone = Set(deleted)
-    // Files of a topic that was deleted later are no longer there to be read.
+    // Skip changes to topics that are deleted later in the WAL, because their files are gone.
     for change in changes where !change.isAbout(gone) { try redo(change, names) }
     for topic in topicsByNumber.values.sorted(by: { $0.number < $1.number }) {
       for partition in topic.partitions { try partition.recover(names) }
@@ -61,22 +62,21 @@ extension Broker {
     }
   }
 
-  /// Removes files of segments that are no longer there: their removal had failed, or a power cut
-  /// has brought them back.
+  /// Removes orphaned segment files, whose deletion failed or was undone by a power failure.
   private func removeStrangers(_ names: Set<String>) {
     let segments = topicsByNumber.values.flatMap(\.partitions).flatMap(\.segments)
     let known = Set(segments.flatMap { [$0.fileName, $0.indexName] })
     for name in names.sorted()
     where (name.hasSuffix(LogSegment.ending) || name.hasSuffix(".index")) && !known.contains(name) {
       do throws(DiskError) { try environment.disk.remove(name) } catch {
-        // The next opening tries again.
+        // The next startup retries the removal.
       }
     }
   }
 }
 
 extension Change {
-  /// Whether it is about what a partition of some topics holds.
+  /// Whether the change affects the partition data of one of the given topics.
   fileprivate func isAbout(_ topicNumbers: Set<Int>) -> Bool {
     switch self {
     case .appended(let place, _), .rolled(let place, _), .replaced(let place, _),
@@ -88,7 +88,7 @@ extension Change {
 }
 
 extension PartitionLog {
-  /// Takes up what a checkpoint says.
+  /// Restores the partition's state from a checkpoint.
   func restore(_ state: Change.PartitionState) {
     segments = state.list.closed.map(closedSegment)
     let active = LogSegment(state.active, stem: stem)
@@ -108,8 +108,8 @@ extension PartitionLog {
     return segment
   }
 
-  /// Puts other segments in the place of the closed ones.
-  /// - Returns: those that are no longer needed.
+  /// Replaces the closed segments with those in `list`.
+  /// - Returns: the segments that are no longer needed.
   func replace(with list: Change.SegmentList) -> [LogSegment] {
     let old = segments.dropLast()
     let byOffset = Dictionary(grouping: old, by: \.summary.baseOffset)
@@ -123,9 +123,9 @@ extension PartitionLog {
     return old.filter { !identities.contains(ObjectIdentifier($0)) }
   }
 
-  /// Reads what the active segment's file holds beyond what is known, up to the first batch that is
-  /// not whole. Does so once.
-  /// - Throws: `.damaged` where a file is shorter than it was when it was made durable.
+  /// Scans the active segment's file past its known size, up to the first incomplete batch. Runs
+  /// only once.
+  /// - Throws: `.damaged` if a file is shorter than its synced size.
   func recover(_ names: Set<String>) throws(StorageError) {
     guard !isRecovered else { return }
     isRecovered = true
@@ -167,8 +167,8 @@ extension PartitionLog {
     return size
   }
 
-  /// Takes the whole batches at the front of a piece of the active file.
-  /// - Returns: the bytes that they took; nil where the next one is not whole.
+  /// Accepts the complete batches at the start of a chunk of the active file.
+  /// - Returns: their total size in bytes; nil if the next batch is incomplete.
   private func acceptPiece(at position: Int, before end: Int) throws(StorageError) -> Int? {
     let name = active.fileName
     func read(_ count: Int) throws(StorageError) -> [UInt8] {
@@ -195,7 +195,7 @@ extension PartitionLog {
     }
   }
 
-  /// Closes the active segment once more, as the log says that it was.
+  /// Replays a segment roll from the WAL.
   func rollAgain(_ closed: SegmentSummary, _ names: Set<String>) throws(StorageError) {
     guard closed.baseOffset == active.summary.baseOffset else { return }
     guard active.summary.sizeBytes == closed.sizeBytes, buffer.isEmpty else {

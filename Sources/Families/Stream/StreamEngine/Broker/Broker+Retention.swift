@@ -1,13 +1,13 @@
 import EngineAPI
 import Storage
 
-/// Letting go of old records, a segment at a time.
+/// Log retention, which deletes old records one segment at a time.
 ///
 /// **Source:** Kafka's `UnifiedLog.deleteOldSegments`.
 extension Broker {
-  /// Removes the segments of a partition that may not be read any more, or that its topic's
-  /// settings let go.
-  /// - Parameter isForAge: false leaves those that are only old, until that is looked at again.
+  /// Deletes the segments that are below the log start offset or exceed the topic's retention
+  /// limits.
+  /// - Parameter isForAge: if false, time-based retention is left to the next periodic check.
   func applyRetention(to partition: PartitionLog, isForAge: Bool = true) throws(EngineError) {
     guard let list = try retainedSegments(of: partition, isForAge: isForAge) else { return }
     try replaceSegments(
@@ -15,8 +15,8 @@ extension Broker {
       cleanedOffset: list.cleanedOffset)
   }
 
-  /// Closes the active segment if it expires, too.
-  /// - Returns: the segments that stay; nil if all do.
+  /// Computes the segment list after retention. Rolls the active segment if it expires too.
+  /// - Returns: the segments to keep; nil if all are kept.
   private func retainedSegments(of partition: PartitionLog, isForAge: Bool) throws(EngineError)
     -> Change.SegmentList?
   {
@@ -45,7 +45,7 @@ extension Broker {
     }.count
   }
 
-  /// How many segments at the front are too old, or too much.
+  /// Counts the leading segments that exceed the retention time or size.
   private func countExpired(
     _ partition: PartitionLog, _ summaries: [SegmentSummary], _ isForAge: Bool
   ) -> Int {
@@ -73,7 +73,7 @@ extension Broker {
       countBeyond(settings.retentionRecordCount) { $0.recordCount })
   }
 
-  /// Closes the active segment, unless it is empty.
+  /// Rolls the active segment, unless it is empty.
   func roll(_ partition: PartitionLog) throws(EngineError) {
     if let owner = try owner(of: partition) { return try owner.roll(partition) }
     guard partition.active.summary.sizeBytes > 0 else { return }
@@ -84,9 +84,9 @@ extension Broker {
     noteExpiry(of: partition)
   }
 
-  /// Puts other closed segments in the place of those that there are.
+  /// Replaces a partition's closed segments.
   ///
-  /// What the log still says of the old ones must not be read again, so a checkpoint comes first.
+  /// A checkpoint is taken first, because WAL records about the old segments must not be replayed.
   func replaceSegments(
     of partition: PartitionLog, closed: [SegmentSummary], startOffset: Int64, cleanedOffset: Int64
   ) throws(EngineError) {
@@ -99,7 +99,7 @@ extension Broker {
     try replaceSegments([(partition.place, list)])
   }
 
-  /// Does so for any number of this broker's own partitions, with one checkpoint.
+  /// Replaces the closed segments of several local partitions with a single checkpoint.
   private func replaceSegments(_ lists: [(LogPlace, Change.SegmentList)]) throws(EngineError) {
     guard !lists.isEmpty else { return }
     do throws(StorageError) { try checkpoint() } catch { throw .storage(error) }
@@ -108,8 +108,8 @@ extension Broker {
     try commit(set)
   }
 
-  /// Moves the beginning of a partition.
-  /// - Parameter offset: -1 for the end.
+  /// Advances a partition's log start offset, as DeleteRecords does.
+  /// - Parameter offset: the new start offset, or -1 for the high watermark.
   func deleteRecords(before offset: Int64, in log: PartitionLog) throws(EngineError) {
     guard (-1...log.highWatermark).contains(offset) else {
       throw .offsetOutOfRange(offset, in: log)
@@ -120,12 +120,12 @@ extension Broker {
       of: log, closed: log.list.closed, startOffset: start, cleanedOffset: log.cleanedOffset)
   }
 
-  // MARK: - By itself
+  // MARK: - Background retention
 
-  /// When a segment is next deleted or compacted because of its age; nil if none ever is. Checks
-  /// fall on multiples of `log.retention.check.interval.ms`.
+  /// The next time a segment is deleted or compacted because of its age; nil if never. Checks fall
+  /// on multiples of `log.retention.check.interval.ms`.
   ///
-  /// It follows from what is in the logs, so that an engine over a copy of them finds the same.
+  /// It is derived from the log contents, so an engine opened on a copy computes the same deadline.
   var retentionDeadline: Int64? {
     guard let earliestExpiry else { return nil }
     let interval = max(1, configuration.number(BrokerKeys.retentionInterval))
@@ -134,7 +134,7 @@ extension Broker {
     return overflows ? nil : deadline
   }
 
-  /// Lets go of what is due.
+  /// Applies time-based retention if its deadline has passed.
   func advanceRetention() throws(EngineError) {
     guard let deadline = retentionDeadline, deadline <= now else { return }
     if let time = expiryOutdatedMilliseconds {
@@ -156,8 +156,8 @@ extension Broker {
     updateEarliestExpiry()
   }
 
-  /// Looks through all partitions for the first segment to go, and through all groups.
-  /// - Parameter time: earlier expiries count as due then; nil for now.
+  /// Recomputes ``earliestExpiry`` from all partitions and consumer groups.
+  /// - Parameter time: the lower bound for the result; nil for the current time.
   func updateEarliestExpiry(asOf time: Int64? = nil) {
     expiryOutdatedMilliseconds = nil
     let segments = topicsByNumber.values.flatMap(\.partitions).compactMap(deadline).min()
@@ -169,7 +169,8 @@ extension Broker {
     [partition.expiry, compactionDeadline(of: partition)].compactMap { $0 }.min()
   }
 
-  /// When `max.compaction.lag.ms` forces a compaction, whatever the dirty ratio.
+  /// Returns the time at which `max.compaction.lag.ms` forces a compaction, regardless of the dirty
+  /// ratio.
   private func compactionDeadline(of partition: PartitionLog) -> Int64? {
     let settings = partition.settings
     guard settings.isCompacted, settings.maxCompactionLagMilliseconds < .max,
@@ -183,8 +184,8 @@ extension Broker {
       dirty.maxTimestamp.later(by: settings.minCompactionLagMilliseconds))
   }
 
-  /// When the offsets of a group are too old, if no consumer comes: `offsets.retention.minutes`
-  /// after its last commit. Queries keep theirs, and so does a group that has members.
+  /// Returns when a group's offsets expire: `offsets.retention.minutes` after its last commit. Nil
+  /// for a group that has members or belongs to a query.
   private func expiry(of group: ConsumerGroup) -> Int64? {
     guard group.members.isEmpty, !group.name.hasPrefix(RunningQuery.groupPrefix),
       let last = group.offsets.values.map(\.commitMilliseconds).max()
@@ -205,25 +206,25 @@ extension Broker {
     }
   }
 
-  /// A group has committed.
+  /// Schedules offset expiry after a group has committed offsets.
   func noteOffsets() {
     let expiry = now + configuration.number(BrokerKeys.offsetsRetention) * 60_000
     earliestExpiry = min(earliestExpiry ?? expiry, expiry)
   }
 
-  /// A group may have lost its last member, so that its offsets can expire.
+  /// Schedules offset expiry for a group that may have lost its last member.
   func noteExpiry(of group: ConsumerGroup) {
     guard let expiry = expiry(of: group).map({ max($0, now) }) else { return }
     earliestExpiry = min(earliestExpiry ?? expiry, expiry)
   }
 
-  /// A partition has received its first records, or closed a segment.
+  /// Schedules expiry for a partition that received its first records or rolled a segment.
   func noteExpiry(of partition: PartitionLog) {
     guard let expiry = deadline(of: partition).map({ max($0, now) }) else { return }
     earliestExpiry = min(earliestExpiry ?? expiry, expiry)
   }
 
-  /// Lets go of what is too much, and compacts, where a segment has been closed.
+  /// Applies size-based retention and compaction to the partitions that rolled a segment.
   func tidyRolledPartitions() {
     let places = rolled
     rolled.removeAll()
@@ -243,14 +244,14 @@ extension Broker {
         }
         noteExpiry(of: partition)
       } catch {
-        // The next segment that is closed brings another try.
+        // Cleanup is retried after the next segment roll.
       }
     }
   }
 }
 
 extension PartitionLog {
-  /// When the first segment is too old; nil if it never is.
+  /// The time at which the oldest segment expires; nil if it never does.
   var expiry: Int64? {
     let age = settings.retentionMilliseconds
     guard settings.isDeleted, age >= 0,

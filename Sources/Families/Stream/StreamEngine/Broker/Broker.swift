@@ -1,29 +1,30 @@
 import EngineAPI
 import Storage
 
-/// The broker: topics with their logs, groups, transactions, and the log that makes changes
-/// durable.
+/// The broker: topics and their partition logs, groups, transactions, and the write-ahead log (WAL)
+/// that makes changes durable.
 ///
-///     statement ─► ChangeSet ─► broker's log ─ synced ─► applied ─┬─► partitions, in memory
-///                               one record a statement            ├─► groups, transactions
+///     statement ─► ChangeSet ─► broker's WAL ─ synced ─► applied ─┬─► partitions, in memory
+///                               one record per statement          ├─► groups, transactions
 ///                                                                 └─► files, later (checkpoint)
 ///
-/// Everything that a statement changes is one record, so a power cut leaves all of it or nothing:
-/// markers of a transaction in all its partitions, too. Only large batches go past the log, to the
-/// files of their partitions.
+/// All changes of a statement form one WAL record, so they survive a power failure together or not
+/// at all. This includes a transaction's markers in all its partitions. Only large batches bypass
+/// the WAL and go directly to their partition files.
 ///
 /// Invariants:
-/// 1. A change is applied when the broker's log has it, and durable then unless it was asked
-///    otherwise (`acks`).
-/// 2. What the log no longer has is durable in files.
+/// 1. A change is applied once it is in the WAL, and is durable at that point unless `acks` says
+///    otherwise.
+/// 2. Every change truncated from the WAL is durable in the data files.
 ///
 /// **Source:** ARIES' write-ahead rule; Kafka keeps such changes in `__cluster_metadata` and in the
 /// partitions themselves.
 final class Broker {
   static let logPrefix = "broker"
-  /// When the log is longer, its changes go to the files.
+  /// The WAL size that triggers a checkpoint.
   static let logSizeBytesMax = 8 << 20
-  /// So many bytes that went past the log are read again at most when a process has been killed.
+  /// The limit on bytes that bypass the WAL between checkpoints. It bounds the data rescanned after
+  /// a crash.
   static let directSizeBytesMax = 256 << 20
 
   let environment: Environment
@@ -37,35 +38,36 @@ final class Broker {
   private(set) var configuration = Configuration()
   /// The topic settings to which ``configuration`` gives new defaults.
   private(set) var topicDefaults = Configuration()
-  /// The first producer ids are free for batches that are typed by hand.
+  /// The next producer ID to assign. Lower IDs are reserved for manually entered batches.
   private(set) var nextProducerID: Int64 = 1000
-  /// What streams, tables and queries were made by, in the order of their making.
+  /// The statements that define streams, tables and queries, in creation order.
   private(set) var definitions: [(name: String, statement: String)] = []
   /// The brokers of a cluster share both tables with its gateway, and only show them in views.
   var groups = GroupTable()
   var transactions = TransactionTable()
-  /// Set if this broker stores nothing itself, and stands for the leaders of a cluster.
+  /// Set if this broker stores nothing itself and is a proxy for a cluster's partition leaders.
   weak var gateway: ClusterGateway?
   /// Set if this broker is a node of a cluster.
   weak var member: ClusterBroker?
-  /// Statements that changed something.
+  /// The number of statements that changed the broker's state.
   var changeCount = 0
-  /// Partitions that have got records since queries and waits last looked.
+  /// The partitions that received records since queries and waiting polls were last served.
   var grown: Set<LogPlace> = []
-  /// Partitions in which a segment was closed, as it was full.
+  /// The partitions that rolled a full segment and have not been cleaned up since.
   var rolled: [LogPlace] = []
-  /// No segment goes for its age before; nil if none ever does.
+  /// The earliest time at which a segment can expire; nil if none ever will.
   var earliestExpiry: Int64?
-  /// When a topic's settings last changed, if ``earliestExpiry`` may have been too early since.
+  /// The time of the last topic configuration change, if it may have made ``earliestExpiry`` too
+  /// early.
   var expiryOutdatedMilliseconds: Int64?
-  /// A record that was refused may still be in the log's file.
+  /// Whether a record whose write failed may still be in the WAL file.
   var isRollBackDue = false
-  /// Bytes that went to files past the log since the last checkpoint.
+  /// The bytes that bypassed the WAL since the last checkpoint.
   var directSizeBytes = 0
   var recovery = RecoverySnapshot()
   var focus = ViewFocus()
 
-  /// Opens a broker over what the disk holds.
+  /// Opens the broker and recovers its state from disk.
   init(_ environment: Environment) throws(EngineError) {
     self.environment = environment
     do throws(StorageError) {
@@ -88,7 +90,7 @@ final class Broker {
 
   // MARK: - Topics
 
-  /// By name; internal ones behind the others, once they hold something.
+  /// The topics sorted by name, with internal topics last. Empty internal topics are omitted.
   var sortedTopics: [StreamTopic] {
     topics.values.filter { !$0.isInternal || !$0.partitions[0].isEmpty }
       .sorted { ($0.isInternal ? 1 : 0, $0.name) < ($1.isInternal ? 1 : 0, $1.name) }
@@ -112,7 +114,7 @@ final class Broker {
     return topic.partitions[name.partition]
   }
 
-  /// Nil if the partition is gone.
+  /// Returns a partition's log; nil if the partition no longer exists.
   func existingPartition(_ name: TopicPartition) -> PartitionLog? {
     guard let topic = topics[name.topic], topic.partitions.indices.contains(name.partition) else {
       return nil
@@ -132,7 +134,7 @@ final class Broker {
     nextTopicNumber = max(nextTopicNumber, topic.number + 1)
   }
 
-  /// Forgets a topic.
+  /// Removes a topic from the lookup tables and returns it.
   func unregister(_ number: Int) -> StreamTopic? {
     guard let topic = topicsByNumber.removeValue(forKey: number) else { return nil }
     topics[topic.name] = nil
@@ -143,7 +145,7 @@ final class Broker {
     return topic
   }
 
-  // MARK: - Small state
+  // MARK: - Metadata
 
   func configure(_ changes: [ConfigurationChange]) {
     configuration = configuration.applying(changes)
@@ -160,15 +162,15 @@ final class Broker {
 
   // MARK: - Internal topics
 
-  /// They are there from the start, as Kafka makes them when they are first needed. One partition
-  /// each: with one broker the work can't be shared.
+  /// The internal topics exist from the start, because Kafka creates them on first use. Each has
+  /// one partition, since there is only one broker to share the work.
   private var offsetsTopic: StreamTopic { internalTopic(0, "__consumer_offsets") }
   private var transactionsTopic: StreamTopic { internalTopic(1, "__transaction_state") }
 
   private func internalTopic(_ number: Int, _ name: String) -> StreamTopic {
     var configuration = Configuration()
     configuration.set("cleanup.policy", "compact")
-    // They are read whole at each start.
+    // Keep segments small, because internal topics are read in full at each start.
     configuration.set("segment.bytes", "1048576")
     return StreamTopic(
       number: number, name: name, partitionCount: 1,

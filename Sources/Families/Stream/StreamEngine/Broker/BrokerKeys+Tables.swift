@@ -71,7 +71,7 @@ extension BrokerKeys {
     transaction.state.log.load.buffer.size:i=5242880 transaction.state.log.segment.bytes:i=104857600
     """
 
-  /// Loupe behaves as Kafka does with these values, which are not Kafka's defaults.
+  /// Settings for which Loupe's behavior corresponds to a value other than Kafka's default.
   private static let ownTable = """
     connections.max.idle.ms:l=-1 controlled.shutdown.enable:b=false
     group.initial.rebalance.delay.ms:i=0 leader.imbalance.per.broker.percentage:i=0 log.dir:s=stream

@@ -1,4 +1,4 @@
-/// The settings of a broker. Those that are declared here have an effect.
+/// The broker settings. The ones declared here have an effect.
 ///
 /// **Source:** Kafka 3.7's `KafkaConfig`, `DynamicBrokerConfig` and `ServerTopicConfigSynonyms`.
 enum BrokerKeys {
@@ -62,7 +62,7 @@ enum BrokerKeys {
     var factor: Int64 = 1
   }
 
-  /// For each topic setting, the first one that is set counts.
+  /// If several broker settings map to one topic setting, the first that is set wins.
   static let topicDefaults: [TopicDefault] =
     topicDefaultNames.split(whereSeparator: \.isWhitespace).compactMap { pair in
       let names = pair.split(separator: "=").map(String.init)
@@ -109,7 +109,7 @@ enum BrokerKeys {
     return TopicDefault(key: key.readOnly, topicName: topicKey.name, factor: factor)
   }
 
-  /// The topic settings that a broker's settings give new defaults.
+  /// Returns the topic defaults that a broker's settings override.
   static func topicDefaults(in broker: Configuration) -> Configuration {
     var defaults = Configuration()
     if broker.isEmpty { return defaults }

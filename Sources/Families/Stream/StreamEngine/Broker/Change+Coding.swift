@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Changes as bytes: a kind, then what it needs. Numbers are varints, lists have their count in
-/// front.
+/// The WAL encoding of a change: a kind byte, then its fields. Numbers are varints, and lists are
+/// prefixed with their count.
 extension Change {
   private enum Kind: UInt8 {
     case topicCreated = 1
@@ -108,7 +108,7 @@ extension Change {
     }
   }
 
-  /// All changes of a record of the log.
+  /// Decodes all changes in a WAL record.
   static func all(in payload: [UInt8]) throws(RecordFault) -> [Change] {
     let result = payload.withUnsafeBytes { bytes -> Result<[Change], RecordFault> in
       var reader = RecordReader(bytes)

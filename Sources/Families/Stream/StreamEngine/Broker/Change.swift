@@ -1,23 +1,23 @@
-/// Something that a statement does to the broker. The changes of one statement are one record of
-/// the broker's log, so all of them are on the disk or none is.
+/// One change to the broker's state. A statement's changes form a single WAL record, so they are
+/// durable together or not at all.
 enum Change: Equatable, Sendable {
   case topicCreated(TopicRecord)
   case topicDeleted(number: Int)
   case topicConfigured(number: Int, [ConfigurationChange])
   case partitionsAdded(number: Int, count: Int)
   case brokerConfigured([ConfigurationChange])
-  /// A record batch, with its offsets.
+  /// A record batch was appended. It already has its offsets.
   case appended(LogPlace, [UInt8])
-  /// The active segment was closed as it was, and another begun.
+  /// The active segment was closed with the given summary, and a new one was started.
   case rolled(LogPlace, closed: SegmentSummary)
-  /// Segments in front of the active one went, or have been written anew.
+  /// Closed segments were deleted or rewritten.
   case replaced(LogPlace, SegmentList)
   case producerSet(LogPlace, producerID: Int64, ProducerTable.Entry)
-  /// The next free producer id.
+  /// Reserves the producer IDs below `next`.
   case producerIDs(next: Int64)
-  /// A stream, table or query by name, as the statement that made it; nil once it is dropped.
+  /// Stores the defining statement of a stream, table or query; nil drops it.
   case defined(name: String, statement: String?)
-  /// All that a checkpoint knows of a partition.
+  /// A partition's complete state, as written in a checkpoint.
   case restored(LogPlace, PartitionState)
 
   struct TopicRecord: Equatable, Sendable {
@@ -28,7 +28,7 @@ enum Change: Equatable, Sendable {
     var createdMilliseconds: Int64
   }
 
-  /// The closed segments of a partition, and where it begins.
+  /// A partition's closed segments and its log start offset.
   struct SegmentList: Equatable, Sendable {
     var closed: [SegmentSummary]
     var startOffset: Int64
@@ -37,27 +37,27 @@ enum Change: Equatable, Sendable {
 
   struct PartitionState: Equatable, Sendable {
     var list: SegmentList
-    /// The active segment, all of it durable.
+    /// The active segment, which is fully synced.
     var active: SegmentSummary
     var producers: ProducerTable
     var abortedTransactions: [AbortedTransaction]
   }
 }
 
-/// What a statement changes, put together before any of it takes effect.
+/// A statement's changes, collected before any of them takes effect.
 ///
-/// It holds one batch for a partition at most: offsets are given out by what the log holds now.
+/// It holds at most one batch per partition, because offsets are assigned from the current log end.
 struct ChangeSet {
   private(set) var changes: [Change] = []
-  /// Topics that the set makes, so that it can write to them, too.
+  /// The topics that this set creates, so that it can also write to them.
   private(set) var newTopics: [Int: StreamTopic] = [:]
 
-  /// In a cluster, where the replicas of the set's new partitions go.
+  /// The replica assignment for the set's new partitions in a cluster.
   var placement = ReplicaPlacement()
 
   var isEmpty: Bool { changes.isEmpty }
 
-  /// It holds records, and nothing that later records stand on.
+  /// Whether the set only appends records, and changes no metadata that later records depend on.
   var isOnlyRecords: Bool {
     changes.allSatisfy { if case .appended = $0 { true } else { false } }
   }

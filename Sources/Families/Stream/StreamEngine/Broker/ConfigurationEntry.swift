@@ -4,7 +4,7 @@ import EngineAPI
 ///
 /// **Source:** Kafka's `ConfigHelper`.
 struct ConfigurationEntry {
-  /// Where a value comes from, by Kafka's numbers.
+  /// The source of a value. The raw values are Kafka's `ConfigSource` IDs.
   enum Source: Int {
     case topic = 1
     case broker, brokerDefault, staticBroker, standard
@@ -29,8 +29,8 @@ struct ConfigurationEntry {
 
   var source: Source { synonyms.first?.source ?? .standard }
 
-  /// The values that some broker settings have been given, and then their defaults. The `broker`
-  /// command stands for `server.properties`, so a read-only setting is reported as static.
+  /// Returns the explicit values of some broker settings, followed by their defaults. The `broker`
+  /// command plays the role of `server.properties`, so a read-only setting is reported as static.
   fileprivate static func synonyms(
     _ keys: [ConfigurationKey], in configuration: Configuration, source: Source = .broker
   ) -> [Synonym] {
@@ -56,7 +56,7 @@ extension Broker {
     }
   }
 
-  /// The change of a topic's settings.
+  /// Returns the change that alters a topic's settings.
   /// - Throws: if the settings would contradict each other.
   func change(of topic: StreamTopic, _ changes: [ConfigurationChange]) throws(EngineError) -> Change
   {
@@ -68,7 +68,8 @@ extension Broker {
 
 /// All brokers share one set of settings, whichever broker ID a client names.
 extension StreamSession {
-  /// The node of a broker ID; nil for the empty name, which stands for the cluster's defaults.
+  /// Returns the node for a broker ID; nil for the empty name, which means the cluster-wide
+  /// defaults.
   func node(named name: String) throws(EngineError) -> Int? {
     if name.isEmpty { return nil }
     guard let id = Int32(name) else {
@@ -84,7 +85,7 @@ extension StreamSession {
 
   /// - Parameters:
   ///   - node: nil lists only the dynamic settings that have been set.
-  ///   - address: of a single broker.
+  ///   - address: the broker's address when there is no cluster.
   func brokerEntries(of node: Int?, address: (host: String, port: Int) = ("localhost", 9092))
     -> [ConfigurationEntry]
   {
@@ -102,7 +103,7 @@ extension StreamSession {
     }
   }
 
-  /// The settings that follow from the topology.
+  /// Returns the settings that are derived from the topology.
   private func facts(of node: Int, _ single: (host: String, port: Int)) -> [String: String] {
     let (metadata, address) = (metadata, engine.broker.gateway?.address(node) ?? single)
     var facts = [
@@ -120,7 +121,7 @@ extension StreamSession {
     return facts
   }
 
-  /// Changes the broker's settings, whose values have been checked one by one.
+  /// Changes the broker's settings. The values must already have been validated individually.
   /// - Parameter isDynamicOnly: refuses the settings for which Kafka needs a restart.
   func configureBroker(_ changes: [ConfigurationChange], isDynamicOnly: Bool, isTrial: Bool = false)
     throws(EngineError)
@@ -139,7 +140,7 @@ extension StreamSession {
       let factor = Int(changed.number(BrokerKeys.replicationFactor))
       try check(ReplicaPlacement(factor: factor), partitionCount: 0)
     }
-    // A fixed setting can only have been given the value that it already has.
+    // Validation accepts only the current value of a fixed setting, so it need not be stored.
     let stored = changes.filter { change in
       keys.contains { $0.name == change.name && $0.support != .fixed }
     }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A setting of a topic, of the broker or of a client: its name, its default, what it may be.
+/// The definition of a topic, broker or client setting: its name, default and valid values.
 ///
 /// **Source:** Kafka 3.7's documentation, 3.2 "Topic Configs"; names, defaults and bounds are
 /// Kafka's.
@@ -10,17 +10,17 @@ struct ConfigurationKey: Sendable {
     case ratio
     case boolean
     case word([String])
-    /// Words apart by commas.
+    /// A comma-separated list of the given words.
     case list([String])
     case text
-    /// The types of Kafka that only settings without an effect have.
+    /// Kafka types that are used only by settings without an effect.
     case decimal, texts, className, password
   }
 
-  /// What Loupe does with a value.
+  /// The level of support that Loupe has for a setting.
   enum Support: Sendable {
     case honored
-    /// It is stored and has no effect, because it only tunes a real broker.
+    /// The value is stored but has no effect, because it only tunes a real broker.
     case idle
     /// Any value but the default is refused.
     case fixed
@@ -36,7 +36,7 @@ struct ConfigurationKey: Sendable {
   /// Whether AlterConfigs may change it on a running broker.
   var isDynamic = true
 
-  /// A number from a bound on.
+  /// Defines a numeric setting with bounds.
   static func number(
     _ name: String, _ defaultValue: Int64, _ summary: String, atLeast: Int64 = 0,
     atMost: Int64 = .max
@@ -64,7 +64,7 @@ struct ConfigurationKey: Sendable {
       name: name, kind: .boolean, defaultValue: "\(defaultValue)", summary: summary)
   }
 
-  /// The same key with other properties.
+  /// Returns a modified copy of the key.
   func with(_ change: (inout ConfigurationKey) -> Void) -> ConfigurationKey {
     var key = self
     change(&key)
@@ -75,7 +75,7 @@ struct ConfigurationKey: Sendable {
   var fixed: ConfigurationKey { with { $0.support = .fixed } }
   var readOnly: ConfigurationKey { with { $0.isDynamic = false } }
 
-  /// - Throws: `InvalidConfigurationException` in Kafka's words.
+  /// - Throws: `InvalidConfigurationException`, with Kafka's message.
   func check(_ value: String) throws(EngineError) {
     switch kind {
     case .number(let least, let most):
@@ -120,23 +120,23 @@ struct ConfigurationKey: Sendable {
   }
 }
 
-/// Some settings with their values, each checked: what was set, by name.
+/// The validated values of explicitly set settings, keyed by name.
 struct Configuration: Equatable, Sendable {
   private(set) var values: [String: String] = [:]
 
   var isEmpty: Bool { values.isEmpty }
 
-  /// In the order of their names.
+  /// The settings, sorted by name.
   var sorted: [(name: String, value: String)] {
     values.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
   }
 
   subscript(name: String) -> String? { values[name] }
 
-  /// Sets a value, or with nil goes back to the default.
+  /// Sets a value; nil restores the default.
   mutating func set(_ name: String, _ value: String?) { values[name] = value }
 
-  /// The settings after some changes.
+  /// Returns the configuration with `changes` applied.
   func applying(_ changes: [ConfigurationChange]) -> Configuration {
     var changed = self
     for change in changes { changed.set(change.name, change.value) }
@@ -145,7 +145,7 @@ struct Configuration: Equatable, Sendable {
 
   func text(_ key: ConfigurationKey) -> String { values[key.name] ?? key.defaultValue }
 
-  /// A number that has been checked when it was set.
+  /// Returns a numeric setting. The value was validated when it was set.
   func number(_ key: ConfigurationKey) -> Int64 { Int64(text(key)) ?? 0 }
 
   func flag(_ key: ConfigurationKey) -> Bool {
@@ -153,6 +153,6 @@ struct Configuration: Equatable, Sendable {
     return text == "true" || text.lowercased() == "true"
   }
 
-  /// `a=1,b=2`, as Kafka's tools print it.
+  /// The settings in the format of Kafka's tools: `a=1,b=2`.
   var description: String { sorted.map { "\($0.name)=\($0.value)" }.joined(separator: ",") }
 }

@@ -3,10 +3,10 @@ import EngineAPI
 /// A topic: a name, settings, and a log for each partition.
 final class StreamTopic {
   static let nameSizeBytesMax = 249
-  /// Kafka's recommended bound for a broker.
+  /// Kafka's recommended maximum number of partitions per broker.
   static let partitionCountMax = 4_000
 
-  /// Never given out twice.
+  /// The topic's internal number, which is never reused.
   let number: Int
   let name: String
   let id: TopicID
@@ -28,10 +28,11 @@ final class StreamTopic {
     grow(to: partitionCount)
   }
 
-  /// `__consumer_offsets` and its like, which clients may read and not write.
+  /// Whether this is an internal topic such as `__consumer_offsets`, which clients can read but not
+  /// write.
   var isInternal: Bool { name.hasPrefix("__") && number < Self.firstNumber }
 
-  /// What the topics of users are numbered from.
+  /// The number of the first user topic.
   static let firstNumber = 2
 
   func grow(to count: Int) {
@@ -52,8 +53,8 @@ final class StreamTopic {
   /// Makes a gateway's topic use another log for a partition.
   func link(_ log: PartitionLog, at index: Int) { partitions[index] = log }
 
-  /// - Throws: `InvalidPartitionsException` unless there are more partitions than before, and not
-  ///   too many.
+  /// - Throws: `InvalidPartitionsException` unless `count` exceeds the current partition count and
+  ///   is within the limit.
   func checkGrowth(to count: Int) throws(EngineError) {
     if count > partitions.count, count <= Self.partitionCountMax { return }
     throw .kafka(
@@ -64,7 +65,7 @@ final class StreamTopic {
           + "an increase.")
   }
 
-  /// Kafka's metric names have `_` for `.`, so two topics must differ in more than that.
+  /// Kafka's metric names replace `.` with `_`, so topic names that differ only in these collide.
   static func metricName(of name: String) -> String {
     let (period, underscore) = (UInt8(ascii: "."), UInt8(ascii: "_"))
     return String(decoding: name.utf8.map { $0 == period ? underscore : $0 }, as: UTF8.self)
@@ -80,7 +81,7 @@ final class StreamTopic {
       && letter.utf8.allSatisfy { ASCII.isWord($0) || $0 == 0x2E || $0 == 0x2D }
   }
 
-  /// - Throws: `InvalidTopicException` in Kafka's words.
+  /// - Throws: `InvalidTopicException`, with Kafka's message.
   static func checkName(_ name: String) throws(EngineError) {
     let reason: String? =
       if name.isEmpty {
@@ -100,7 +101,7 @@ final class StreamTopic {
   }
 }
 
-/// A setting and its new value; nil goes back to the default.
+/// A setting and its new value; nil restores the default.
 struct ConfigurationChange: Equatable, Sendable {
   var name: String
   var value: String?

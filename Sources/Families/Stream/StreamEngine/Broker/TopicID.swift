@@ -14,7 +14,7 @@ package struct TopicID: Hashable, Sendable, CustomStringConvertible {
     bytes = BigEndian.bytes(high) + BigEndian.bytes(StableHash.hash(name, seed: high))
   }
 
-  /// - Returns: nil for the zero UUID, which stands for no ID.
+  /// - Returns: nil for the zero UUID, which means no ID.
   init?(_ bytes: [UInt8]) {
     guard bytes.count == Self.sizeBytes, bytes.contains(where: { $0 != 0 }) else { return nil }
     self.bytes = bytes

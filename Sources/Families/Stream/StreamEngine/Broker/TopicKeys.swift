@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Every setting of a topic.
+/// The definitions of all topic settings.
 enum TopicKeys {
   static let cleanupPolicy = ConfigurationKey(
     name: "cleanup.policy", kind: .list(["compact", "delete"]), defaultValue: "delete",
@@ -27,7 +27,7 @@ enum TopicKeys {
     "retention.bytes", -1, "the maximum size of a partition; -1 for no limit", atLeast: -1)
   static let retentionMs = ConfigurationKey.number(
     "retention.ms", 604_800_000, "how long records are kept; -1 for no limit", atLeast: -1)
-  /// Not Kafka's: `retention.bytes` counted in records, which is easier to follow.
+  /// A Loupe extension: like `retention.bytes`, but counted in records, which is easier to follow.
   static let retentionRecords = ConfigurationKey.number(
     "retention.records", -1, "like retention.bytes, but in records (not in Kafka)", atLeast: -1)
   static let segmentBytes = ConfigurationKey.number(

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// A topic's settings, read once for the paths that ask for them with every record.
+/// A topic's settings, parsed once for the code that reads them for every record.
 struct TopicSettings: Equatable, Sendable {
-  /// What was set on the topic itself.
+  /// The settings that were set explicitly on the topic.
   let configuration: Configuration
-  /// The topic's own settings, and the broker's for the others.
+  /// The topic's explicit settings, merged with the broker's defaults.
   let effective: Configuration
   let isCompacted: Bool
   let isDeleted: Bool
@@ -13,7 +13,7 @@ struct TopicSettings: Equatable, Sendable {
   let indexIntervalBytes: Int
   let maxMessageSizeBytes: Int
   let flushCount: Int64
-  /// Nil leaves it to the producer.
+  /// The compression to enforce; nil keeps the producer's choice.
   let compression: CompressionType?
   let usesAppendTime: Bool
   private let timestampBeforeMilliseconds: Int64

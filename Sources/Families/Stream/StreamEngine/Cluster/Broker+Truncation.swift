@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// Removing the end of a follower's log.
+/// Log truncation on a follower.
 extension Broker {
   /// Removes the batches that end after an offset, and rebuilds the producers' state.
   func truncate(_ log: PartitionLog, to offset: Int64) throws(EngineError) {
@@ -54,7 +54,7 @@ extension Broker {
   }
 }
 
-/// Following the cluster's metadata.
+/// Reconciliation with the cluster metadata.
 extension Broker {
   /// The changes that would give this broker the topics and settings of the metadata.
   func changes(toMatch metadata: ClusterMetadata) -> [Change] {
@@ -86,7 +86,7 @@ extension Broker {
 }
 
 extension Configuration {
-  /// The changes that turn other settings into these.
+  /// Returns the changes that turn `old` into this configuration.
   func changes(from old: Configuration) -> [ConfigurationChange] {
     Set(values.keys).union(old.values.keys).sorted().filter { self[$0] != old[$0] }.map {
       ConfigurationChange(name: $0, value: self[$0])

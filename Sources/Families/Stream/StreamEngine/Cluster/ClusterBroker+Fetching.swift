@@ -17,11 +17,11 @@ package struct ReplicaFetch {
   var positions: [Position]
 }
 
-/// A leader's response to a ``ReplicaFetch``. It lists only the partitions that have news.
+/// A leader's response to a ``ReplicaFetch``. It omits the partitions that have no updates.
 package struct ReplicaFetchResponse {
   enum Content {
     case batches([[UInt8]])
-    /// The follower's log differs from the leader's, in which this epoch ends at this offset.
+    /// The follower's log diverges. In the leader's log, `epoch` ends at `endOffset`.
     case diverging(epoch: Int32, endOffset: Int64)
     /// The leader has already deleted the requested offset.
     case outOfRange
@@ -36,7 +36,7 @@ package struct ReplicaFetchResponse {
 
   var parts: [Part]
 
-  /// Whether it carries no more than offsets.
+  /// Whether the response contains only offsets.
   package var hasNoRecords: Bool {
     parts.allSatisfy {
       if case .batches(let batches) = $0.content { batches.isEmpty } else { true }
@@ -51,7 +51,7 @@ extension ClusterBroker {
   /// `replica.fetch.max.bytes`
   private static let fetchSizeBytesMax = 1 << 20
 
-  /// The next request to a leader; nil if this broker follows nothing there.
+  /// Builds the next request to a leader; nil if this broker follows none of its partitions.
   package func fetch(from leader: Int) throws(EngineError) -> ReplicaFetch? {
     guard let logs = followed[leader] else { return nil }
     var positions: [ReplicaFetch.Position] = []
@@ -65,9 +65,10 @@ extension ClusterBroker {
     return ReplicaFetch(follower: node, positions: positions)
   }
 
-  /// Serves a follower. Partitions for which the two disagree about the leader epoch are skipped.
+  /// Serves a follower's fetch. Skips partitions whose leader epoch differs between the two
+  /// brokers.
   /// - Parameter arrival: when the request arrived, in milliseconds.
-  /// - Returns: nil if the request should wait for news.
+  /// - Returns: nil if the request should be delayed until there is an update.
   package func respond(to fetch: ReplicaFetch, arrival: Int) throws(EngineError)
     -> ReplicaFetchResponse?
   {
@@ -99,8 +100,8 @@ extension ClusterBroker {
     throws(EngineError) -> ReplicaFetchResponse.Content?
   {
     if position.offset < log.startOffset { return .outOfRange }
-    // Retention and compaction remove batches, and with them the evidence of their epochs.
-    // A follower that is behind the high watermark then keeps only what it knows to be committed.
+    // Retention and compaction remove batches, and with them the record of their epochs. A follower
+    // below the high watermark then keeps only the records that it knows are committed.
     if position.offset <= log.cleanedOffset {
       if position.offset <= position.highWatermark { return nil }
       if position.offset < log.highWatermark {

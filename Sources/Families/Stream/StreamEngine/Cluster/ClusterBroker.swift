@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// One broker of a cluster: an engine that stores its replicas, and leads or follows each of them.
-/// It knows no network. Its owner delivers metadata and fetches.
+/// It does no networking; its owner delivers metadata and fetches.
 ///
 /// Every append is synced, so a broker that is stopped keeps its log, as a killed Kafka process
 /// keeps its page cache.
@@ -11,15 +11,15 @@ package final class ClusterBroker {
   package let node: Int
   /// The metadata that this broker has applied.
   package private(set) var metadata: ClusterMetadata
-  /// Whether an append or a new high watermark may let it answer a waiting fetch.
+  /// Whether an append or a new high watermark may allow a delayed fetch to complete.
   package var hasNews = false
   /// Whether it has proposed an ISR that ``isrRequest()`` has not returned yet.
   package private(set) var hasNewProposal = false
-  /// False from its start until it has caught up with the metadata log.
+  /// False from startup until the broker has caught up with the metadata log.
   private(set) var hasMetadata = false
   let stream: StreamEngine
   let gateway: ClusterGateway
-  /// The partitions that it follows, by their leaders.
+  /// The partitions that this broker follows, keyed by leader.
   private(set) var followed: [Int: [PartitionLog]] = [:]
   private var led: [PartitionLog] = []
   private var hasUnsavedWatermarks = false
@@ -50,7 +50,7 @@ package final class ClusterBroker {
   var broker: Broker { stream.broker }
   /// The engine, for views and maintenance.
   package var engine: any Engine { stream }
-  /// The brokers that it fetches from.
+  /// The leaders that this broker fetches from.
   package var leaders: [Int] { followed.keys.sorted() }
 
   private func replica(of log: PartitionLog) -> PartitionReplica {
@@ -61,8 +61,9 @@ package final class ClusterBroker {
     return replica
   }
 
-  /// Takes the roles that the metadata gives it. The metadata must include this broker's current
-  /// registration, so that it is at least as new as anything the broker acted on before a restart.
+  /// Assumes the leader and follower roles in the metadata. The metadata must include this broker's
+  /// current registration, so that it is at least as new as anything the broker acted on before a
+  /// restart.
   package func apply(_ new: ClusterMetadata) throws(EngineError) {
     (metadata, hasMetadata) = (new, true)
     var set = ChangeSet()
@@ -170,8 +171,8 @@ package final class ClusterBroker {
     advanceHighWatermark(of: log)
   }
 
-  /// Proposes to remove lagging followers from their ISRs.
-  /// - Returns: all proposals that the controller has not answered; nil if there are none.
+  /// Proposes removing lagging followers from their ISRs.
+  /// - Returns: all proposals that still await the controller's response; nil if there are none.
   package func isrRequest() -> MetadataRecord? {
     hasNewProposal = false
     let oldest = gateway.clock() - Int(metadata.configuration.number(BrokerKeys.replicaLag))

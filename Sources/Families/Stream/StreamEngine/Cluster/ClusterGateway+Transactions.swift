@@ -2,7 +2,8 @@ import EngineAPI
 
 /// The progress of a transaction from its decision to its end.
 struct TransactionCompletion {
-  /// The decision is durable when the high watermark of `__transaction_state` is here.
+  /// The offset that the high watermark of `__transaction_state` must reach for the decision to be
+  /// durable.
   var decisionEnd: Int64
   var markers: [TopicPartition: AppendReceipt] = [:]
 }
@@ -56,7 +57,7 @@ extension ClusterGateway {
 }
 
 extension TransactionState {
-  /// Whether it is decided and its markers may still be missing.
+  /// Whether the outcome is decided but markers may still be missing.
   var isPrepared: Bool { status == .prepareCommit || status == .prepareAbort }
 }
 

@@ -13,7 +13,8 @@ struct AppendReceipt: Equatable {
 }
 
 extension PartitionLog {
-  /// The receipt for records that were just appended; nil unless a broker of a cluster has the log.
+  /// Returns the receipt for records that were just appended; nil unless the log is on a cluster's
+  /// broker.
   func receipt(for offsets: Range<Int64>) -> AppendReceipt? {
     guard let replica, let node = replica.broker?.node else { return nil }
     return AppendReceipt(
@@ -22,7 +23,7 @@ extension PartitionLog {
   }
 }
 
-/// What must be replicated before a statement is acknowledged.
+/// The writes that must be replicated before a statement is acknowledged.
 package struct StatementEffects {
   /// Changes for the controller, in order.
   package internal(set) var records: [MetadataRecord] = []
@@ -43,17 +44,17 @@ package struct StatementEffects {
   }
 }
 
-/// What has become of appended records.
+/// The replication state of appended records.
 package enum ReplicationStatus: Equatable {
   case pending
-  /// The high watermark has passed them.
+  /// The high watermark has passed the records.
   case committed
-  /// A new leader has none of them, so the client can send them again.
+  /// The new leader has none of the records, so the client can resend them.
   case lost
   case failed(EngineError)
 }
 
-/// Sending a statement's changes to the leaders and the controller, and following their fate.
+/// Sends a statement's changes to the leaders and the controller, and tracks their replication.
 extension ClusterGateway {
   /// Appends a set's records at their leaders, and proposes its other changes.
   /// - Throws: a retriable error if the set writes to a topic that it creates. The topic is then
@@ -134,8 +135,8 @@ extension ClusterGateway {
   // MARK: - Acknowledgment
 
   /// The status of all appends that a statement waits for.
-  /// - Parameter followsLeader: whether the client asks a new leader, or only the broker that took
-  ///   the records.
+  /// - Parameter followsLeader: whether the client checks with a new leader, or only with the
+  ///   broker that accepted the records.
   package func status(of effects: StatementEffects, followsLeader: Bool) -> ReplicationStatus {
     let statuses = effects.receipts.filter { effects.waitsForReplicas || $0.isInternal }.map {
       status(of: $0, followsLeader: followsLeader)
@@ -205,7 +206,7 @@ extension ClusterGateway {
 }
 
 extension Change {
-  /// The partition whose log it changes; nil for a change of the metadata.
+  /// The partition whose log this change affects; nil for a metadata change.
   fileprivate var place: LogPlace? {
     switch self {
     case .appended(let place, _), .rolled(let place, _), .replaced(let place, _),
@@ -217,17 +218,17 @@ extension Change {
 }
 
 extension Broker {
-  /// The gateway of the cluster that this broker belongs to or stands for.
+  /// The gateway of the cluster that this broker belongs to or is a proxy for.
   var cluster: ClusterGateway? { gateway ?? member?.gateway }
 
-  /// The broker that stores a log, if this one is a gateway's; otherwise nil.
+  /// For a gateway's broker, returns the broker that stores a log; otherwise nil.
   func owner(of log: PartitionLog) throws(EngineError) -> Broker? {
     guard gateway != nil else { return nil }
     try log.checkLeader()
     return log.replica?.broker?.broker
   }
 
-  /// Makes a repeated request wait until the batch that it duplicates is replicated.
+  /// Makes a retried request wait until the batch that it duplicates is replicated.
   func noteDuplicate(_ placement: Placement, in log: PartitionLog) throws(EngineError) {
     guard let member, let epoch = try log.leaderEpoch(at: placement.lastOffset) else { return }
     member.gateway.note(

@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// The clients' side of a cluster. It runs the prompt's commands, the queries, and the group and
-/// transaction coordinators in an engine that stores nothing itself.
+/// The client-facing side of a cluster. It runs the prompt's commands, the queries, and the group
+/// and transaction coordinators in an engine that stores nothing itself.
 ///
 ///     command ─► gateway's engine ─┬─ reads and appends ─► the leader's log, on its broker
 ///                                  └─ topic changes ─────► MetadataRecord ─► controller
 ///
-/// Each partition of the engine is linked to its leader's log, or to a placeholder that refuses
-/// requests. Like any client, the gateway reaches every running broker, whatever the network
-/// between the brokers does. A topic change takes effect here at once, and is undone if the
+/// Each partition of the engine is linked to its leader's log, or to a placeholder that rejects
+/// requests. Like any client, the gateway reaches every running broker, regardless of partitions in
+/// the network between brokers. A topic change takes effect here immediately, and is undone if the
 /// controller does not commit it.
 ///
 /// **Differs:** in Kafka each coordinator keeps its tables in its own broker's memory. Here there
@@ -23,7 +23,7 @@ package final class ClusterGateway {
   package var address: (Int) -> (host: String, port: Int) = { _ in ("localhost", 9092) }
   /// The state of the controller quorum; nil without an active controller.
   package var quorum: () -> QuorumStatus? = { nil }
-  /// Called after timers of the engine have run.
+  /// Called after the engine's timers have run.
   package var didAdvance: () -> Void = {}
   /// Increases with every append, metadata change and advance of a high watermark.
   package private(set) var changeCount = 0
@@ -45,7 +45,7 @@ package final class ClusterGateway {
   private var members: [Int: Member] = [:]
   private var needsMatching = true
   private var needsLinking = true
-  /// By internal topic: the leader epoch in which the coordinator's tables were loaded.
+  /// The leader epoch in which the coordinator's tables were loaded, for each internal topic.
   private var loadedEpochs: [Int: Int32] = [:]
 
   private struct Member {
@@ -83,7 +83,7 @@ package final class ClusterGateway {
 
   // MARK: - Brokers and metadata
 
-  /// Tells which broker answers clients at a node; nil while the node is stopped or paused.
+  /// Sets the broker that serves clients at a node; nil while the node is stopped or paused.
   package func setBroker(_ broker: ClusterBroker?, at node: Int) {
     guard members[node]?.broker !== broker || broker == nil else { return }
     members[node] = Member(broker: broker)
@@ -92,7 +92,7 @@ package final class ClusterGateway {
 
   func member(_ node: Int) -> ClusterBroker? { members[node]?.broker }
 
-  /// Takes newer metadata.
+  /// Adopts newer metadata.
   package func update(_ new: ClusterMetadata) {
     (metadata, needsMatching, needsLinking) = (new, true, true)
     changeCount += 1
@@ -100,7 +100,7 @@ package final class ClusterGateway {
 
   /// The metadata that a session is served: that of its broker, if it is connected to one.
   func metadata(for session: StreamSession) -> ClusterMetadata {
-    // A Kafka broker without metadata accepts no connections, so its clients ask another one.
+    // A Kafka broker without metadata accepts no connections, so its clients use another broker.
     guard let member = session.node.flatMap(member), member.hasMetadata else { return metadata }
     return member.metadata
   }
@@ -112,7 +112,7 @@ package final class ClusterGateway {
     return .topics(TopicChanges(changes: [.producerIDs(next: producerIDLimit)]))
   }
 
-  /// Reports that a record from ``StatementEffects/records`` was committed or given up.
+  /// Reports that a record from ``StatementEffects/records`` was committed or abandoned.
   package func endProposal(hasFailed: Bool) {
     proposalCount -= 1
     needsMatching = true
@@ -268,8 +268,8 @@ package final class ClusterGateway {
     (completions, mayHavePreparedTransactions) = ([:], true)
   }
 
-  /// Does what has become possible since the last call: it completes transactions, runs queries,
-  /// and ends the waits of consumers.
+  /// Runs the work that has become possible since the last call: completes transactions, runs
+  /// queries, and serves waiting consumers.
   package func settle() {
     refresh()
     completeTransactions()

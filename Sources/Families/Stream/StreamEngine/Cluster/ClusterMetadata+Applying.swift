@@ -2,7 +2,7 @@ import EngineAPI
 
 /// The controller's decisions. Every node computes them from the same records.
 extension ClusterMetadata {
-  /// Applies a record of the metadata log. Applying it twice in a row changes nothing more.
+  /// Applies a record of the metadata log. Applying it twice in a row is idempotent.
   /// - Returns: the reason why the record was rejected.
   package mutating func apply(_ record: MetadataRecord) -> EngineError? {
     switch record {
@@ -163,8 +163,8 @@ extension ClusterMetadata {
     }
   }
 
-  /// A rejected request increases the partition epoch too. That tells the leader that no copy of
-  /// the request can succeed later.
+  /// A rejected request also increases the partition epoch, so the leader can be sure that no
+  /// duplicate of the request succeeds later.
   private mutating func alterISR(_ request: PartitionRequest) {
     guard let old = self[request.place], old.partitionEpoch == request.partitionEpoch else {
       return
@@ -176,7 +176,7 @@ extension ClusterMetadata {
     }
   }
 
-  /// Why an election that an administrator requests would have no effect.
+  /// Returns the error for an administrator's election request that would have no effect.
   func electionError(_ place: LogPlace, isUnclean: Bool) -> EngineError? {
     guard let state = self[place], let preferred = state.replicas.first else {
       return .unknownTopic(name(of: place).topic, among: [])
@@ -198,7 +198,8 @@ extension ClusterMetadata {
 
   // MARK: - Reassignment
 
-  /// Why a reassignment cannot start. A request without nodes cancels one.
+  /// Returns the error that prevents a reassignment from starting. A request without nodes cancels
+  /// one.
   func reassignmentError(_ request: PartitionRequest) -> EngineError? {
     guard let state = self[request.place] else { return nil }
     guard request.nodes.isEmpty else { return assignmentError(request.nodes) }

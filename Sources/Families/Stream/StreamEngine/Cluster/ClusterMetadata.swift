@@ -13,16 +13,16 @@ import EngineAPI
 ///
 /// **Source:** Kafka's `ReplicationControlManager` and `PartitionChangeBuilder`.
 package struct ClusterMetadata: Sendable {
-  /// A broker, as the controller knows it.
+  /// A broker's registration with the controller.
   package struct Registration: Equatable, Sendable {
-    /// How often the broker's process has been started.
+    /// The number of times that the broker's process has been started.
     package var incarnation = 0
     package var isFenced = false
   }
 
   /// The assignment and leadership of one partition.
   package struct Partition: Equatable, Sendable {
-    /// The first one is the preferred leader.
+    /// The assigned replicas. The first is the preferred leader.
     package var replicas: [Int] = []
     package var isr: [Int] = []
     package var leader: Int?
@@ -47,14 +47,15 @@ package struct ClusterMetadata: Sendable {
   static let defaultReplicationFactor = 3
 
   package internal(set) var brokers: [Int: Registration] = [:]
-  /// By number.
+  /// The topics, keyed by topic number.
   var topics: [Int: Topic] = [:]
   var nextTopicNumber = StreamTopic.firstNumber
   /// No producer has been given this ID or a higher one.
   var nextProducerID: Int64 = 0
   var configuration = Configuration()
   var definitions: [(name: String, statement: String)] = []
-  /// How many partitions have been placed. It rotates the preferred leaders over the brokers.
+  /// The number of partitions assigned so far, used to rotate the preferred leaders over the
+  /// brokers.
   var placedCount = 0
 
   /// The metadata of a new cluster that takes over the topics of a single broker.
@@ -86,7 +87,7 @@ package struct ClusterMetadata: Sendable {
 
   var sortedTopics: [Topic] { topics.values.sorted { $0.record.number < $1.record.number } }
 
-  /// All partitions, by topic number.
+  /// All partitions, sorted by topic number.
   var places: [LogPlace] {
     sortedTopics.flatMap { topic in
       topic.partitions.indices.map { LogPlace(topicNumber: topic.record.number, partition: $0) }
@@ -115,7 +116,8 @@ package struct ClusterMetadata: Sendable {
     return topic.partitions[place.partition]
   }
 
-  /// Places a new partition round robin. Fenced brokers are used only if there are too few others.
+  /// Assigns a new partition's replicas round robin. Fenced brokers are used only if there are too
+  /// few live ones.
   mutating func place(replicaCount: Int) -> Partition {
     let live = liveBrokers
     let start = placedCount % max(1, live.count)

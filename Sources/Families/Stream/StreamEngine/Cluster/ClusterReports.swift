@@ -21,7 +21,7 @@ package struct PartitionReport {
   package var isInternal: Bool
   package var state: ClusterMetadata.Partition
   package var minInSyncCount = 1
-  /// Nil if the leader is not running.
+  /// The leader's high watermark; nil if the leader is not running.
   package var highWatermark: Int64?
   /// The log end offset at each replica that is not stopped.
   package var endOffsets: [Int: Int64] = [:]

@@ -22,8 +22,9 @@ package final class GatewaySession {
   private var last: StreamSession
 
   /// - Parameters:
-  ///   - node: the broker that it is connected to; nil if it finds the leaders itself.
-  ///   - acks: replaces the producer's default.
+  ///   - node: the broker that the client is connected to; nil if the client discovers the leaders
+  ///     itself.
+  ///   - acks: overrides the producer's default.
   package init(
     _ name: String, node: Int?, isDriver: Bool, acks: String?, of gateway: ClusterGateway
   ) {
@@ -55,7 +56,7 @@ package final class GatewaySession {
     return (last, broker.stream)
   }
 
-  /// What the last statement has written.
+  /// Returns and clears the writes of the last statement.
   package func takeEffects() -> StatementEffects {
     defer { last.effects = StatementEffects() }
     return last.effects
@@ -66,7 +67,7 @@ package final class GatewaySession {
     Savepoint(producer: own.producer, positions: own.consumers.mapValues(\.positions))
   }
 
-  /// Forgets what the session has produced and consumed since a savepoint.
+  /// Discards the session's produce and consume progress since a savepoint.
   package func rollBack(to savepoint: Savepoint) {
     own.producer = savepoint.producer
     for (group, consumer) in own.consumers {

@@ -13,7 +13,7 @@ package struct PartitionRequest: Equatable, Sendable {
   }
 }
 
-/// Where the replicas of new partitions go. Without either value, the controller decides.
+/// The replica assignment for new partitions. If neither value is set, the controller decides.
 struct ReplicaPlacement: Equatable, Sendable {
   var factor: Int?
   /// The nodes of each new partition.
@@ -39,7 +39,7 @@ package enum MetadataRecord: Equatable, Sendable {
   case elect([PartitionRequest], isUnclean: Bool)
   case reassign([PartitionRequest])
 
-  /// The stored form.
+  /// The record in its binary encoding.
   package var encoded: [UInt8] {
     var output: [UInt8] = []
     func add(_ kind: UInt8, _ requests: [PartitionRequest]) {
@@ -74,7 +74,7 @@ package enum MetadataRecord: Equatable, Sendable {
     return output
   }
 
-  /// Reads the stored form.
+  /// Decodes a record from its binary encoding.
   package init(decoding bytes: [UInt8]) throws(EngineError) {
     self = try RecordReader.metadata(bytes) { (reader) throws(RecordFault) in
       try Self.read(&reader)
@@ -111,7 +111,7 @@ package enum MetadataRecord: Equatable, Sendable {
 
 /// A snapshot is a version byte, 1, and then the properties in the order of their declaration.
 extension ClusterMetadata {
-  /// The stored form.
+  /// The metadata, encoded as a snapshot.
   package var encoded: [UInt8] {
     var output: [UInt8] = [1]
     output.append(list: brokers.sorted { $0.key < $1.key }) { output, broker in
@@ -142,7 +142,7 @@ extension ClusterMetadata {
     return output
   }
 
-  /// Reads the stored form.
+  /// Decodes the metadata from a snapshot.
   package init(decoding bytes: [UInt8]) throws(EngineError) {
     self = try RecordReader.metadata(bytes) { (reader) throws(RecordFault) in
       try ClusterMetadata(&reader)

@@ -4,21 +4,21 @@ import EngineAPI
 ///
 /// Invariants:
 /// 1. A leader's high watermark never falls, and every replica in the ISR has the records below it.
-/// 2. Until the controller has answered a proposal, the high watermark waits for the replicas of
-///    both the current and the proposed ISR, because the controller could elect any of them.
+/// 2. Until the controller has responded to a proposal, the high watermark waits for the replicas
+///    of both the current and the proposed ISR, because the controller could elect any of them.
 ///
 /// **Source:** Kafka's `Partition` and `Replica`.
 final class PartitionReplica {
-  /// What a leader knows about a follower in the current leader epoch.
+  /// A leader's state for one follower in the current leader epoch.
   struct Follower {
-    /// -1 until its first fetch.
+    /// The follower's log end offset; -1 until its first fetch.
     var endOffset: Int64 = -1
     var caughtUpMilliseconds: Int
     var fetchMilliseconds = 0
     var leaderEndAtFetch = Int64.max
   }
 
-  /// Nil for the placeholder of a partition that a client cannot reach.
+  /// The broker that stores the replica; nil for the placeholder of an unreachable partition.
   weak var broker: ClusterBroker?
   var state = ClusterMetadata.Partition()
   var isLeader = false
@@ -28,13 +28,14 @@ final class PartitionReplica {
   var epochStartOffset: Int64 = 0
   var followers: [Int: Follower] = [:]
   var proposedISR: [Int]?
-  /// Why a placeholder cannot be used.
+  /// The error that a placeholder returns for every request.
   var refusal: EngineError?
 
   var isUnderMinISR: Bool { state.isr.count < minInSyncCount }
 }
 
-/// What clients may do with a partition. A single broker leads all of its partitions.
+/// Leadership and visibility checks for client requests. A single broker leads all of its
+/// partitions.
 extension PartitionLog {
   /// Consumers read only the records below this offset.
   var highWatermark: Int64 { replica?.highWatermark ?? endOffset }
@@ -67,7 +68,7 @@ extension PartitionLog {
   }
 
   /// The offset at which a consumer stops.
-  /// - Throws: if a new leader's high watermark may still be behind that of the previous leader.
+  /// - Throws: if a new leader's high watermark may still lag that of the previous leader.
   func readableEnd(isCommittedOnly: Bool = false) throws(EngineError) -> Int64 {
     try checkLeader()
     if let replica, replica.highWatermark < replica.epochStartOffset, !replica.isUnderMinISR {
@@ -105,7 +106,8 @@ extension PartitionLog {
 
   /// The offset at which the epochs after `epoch` begin, and the epoch of the batch before it.
   ///
-  /// Epochs never fall along a log, so this is a binary search. Kafka keeps a file of them instead.
+  /// Epochs never decrease along a log, so this is a binary search. Kafka keeps a leader epoch
+  /// checkpoint file instead.
   func end(ofEpoch epoch: Int32) throws(EngineError) -> (epoch: Int32, offset: Int64) {
     var (low, high, found) = (startOffset, endOffset, epoch)
     while low < high {

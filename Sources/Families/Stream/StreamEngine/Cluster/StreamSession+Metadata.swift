@@ -15,7 +15,8 @@ extension StreamSession {
     engine.broker.gateway?.metadata(for: self).liveBrokers ?? [replicaPlaces.leader - 1]
   }
 
-  /// Checks the replicas of new partitions outside a cluster. In one, the controller does.
+  /// Validates the replicas of new partitions outside a cluster. In a cluster, the controller does
+  /// that.
   func check(_ placement: ReplicaPlacement, partitionCount: Int) throws(EngineError) {
     guard engine.broker.gateway == nil else { return }
     let count = replicaPlaces.all.count
@@ -30,7 +31,7 @@ extension StreamSession {
     }
   }
 
-  /// Checks a reassignment, or without nodes its cancellation.
+  /// Validates a reassignment, or its cancellation if the request has no nodes.
   func check(_ request: PartitionRequest, _ metadata: ClusterMetadata) throws(EngineError) {
     if engine.broker.gateway == nil { return try checkIsEveryNode(request.nodes) }
     if let error = metadata.reassignmentError(request) { throw error }
@@ -55,7 +56,7 @@ extension ClusterMetadata {
 }
 
 extension ClusterMetadata.Topic {
-  /// A topic outside a cluster. The leader comes first, because it is the only one preferred.
+  /// Describes a topic outside a cluster. The leader is listed first, as the preferred leader.
   init(_ topic: StreamTopic, on places: ReplicaPlaces) {
     let replicas = [places.leader] + places.all.filter { $0 != places.leader }
     let state = ClusterMetadata.Partition(

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The words behind a command's name: plain ones by their place, `name=value` by name.
+/// A command's parsed arguments: positional words and `name=value` options.
 struct Arguments {
   struct Option {
     var name: String
@@ -13,11 +13,11 @@ struct Arguments {
   private(set) var words: [Word] = []
   private(set) var options: [Option] = []
 
-  /// Sorts words.
+  /// Separates positional words from options.
   /// - Parameters:
-  ///   - command: says which options there are. Where it takes free text, whatever is no option is
-  ///     text, unless it is one with a slip of the fingers.
-  /// - Throws: `IllegalArgumentException` for an option that the command has not.
+  ///   - command: defines the valid options. If it takes free text, any other word is text, unless
+  ///     it looks like a misspelled option.
+  /// - Throws: `IllegalArgumentException` for an option that the command does not support.
   init(_ all: ArraySlice<Word>, for command: Command) throws(EngineError) {
     if command.hasNoOptions {
       words = Array(all)
@@ -45,7 +45,7 @@ struct Arguments {
     try check(for: command)
   }
 
-  /// Refuses what a command would otherwise ignore, or notice only after it has changed something.
+  /// Rejects arguments that a command would otherwise ignore, or detect only after making changes.
   private func check(for command: Command) throws(EngineError) {
     if !command.takesText,
       let word = words.first(where: { !$0.isQuoted && $0.bytes.starts(with: "--".utf8) })
@@ -75,7 +75,7 @@ struct Arguments {
     return error
   }
 
-  /// `name=value`
+  /// Splits a `name=value` word; nil if the word is not an option.
   private static func option(in bytes: [UInt8]) -> (name: String, value: [UInt8])? {
     guard let sign = bytes.firstIndex(of: UInt8(ascii: "=")), sign > 0, ASCII.isLetter(bytes[0]),
       bytes[..<sign].allSatisfy({ ASCII.isWord($0) || $0 == 0x2E || $0 == 0x2D })
@@ -87,7 +87,7 @@ struct Arguments {
 
   var count: Int { words.count }
 
-  /// The word at a place; nil if there are fewer.
+  /// The positional argument at `index`; nil if there is none.
   subscript(index: Int) -> Word? { index < words.count ? words[index] : nil }
 
   func option(_ name: String) -> Option? { options.last { $0.name == name } }
@@ -113,7 +113,7 @@ struct Arguments {
     return number
   }
 
-  /// An option that is JSON.
+  /// Parses an option's value as JSON.
   func json(_ name: String) throws(EngineError) -> JSON? {
     guard let option = option(name) else { return nil }
     do throws(JSON.SyntaxError) { return try JSON(parsing: option.value) } catch {

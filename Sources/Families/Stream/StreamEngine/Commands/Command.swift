@@ -1,41 +1,41 @@
 import EngineAPI
 
-/// A command: its name, what may follow it, and what it does.
+/// A command's definition: its name, accepted arguments and implementation.
 struct Command: Sendable {
-  /// `topic.create`. As typed, a blank may stand for the dot.
+  /// The dotted name, such as `topic.create`. Users can type a space instead of the dot.
   var name: String
-  /// As in help: `NAME [partitions=N]`.
+  /// The argument syntax shown in help: `NAME [partitions=N]`.
   var syntax = ""
   var summary: String
-  /// How the manual groups it.
+  /// The section of the manual that lists the command.
   var group: String
-  /// Names that may stand in front of a `=`.
+  /// The names of the accepted `name=value` options.
   var options: [String] = []
-  /// Settings that may be given for one statement.
+  /// The settings that can be overridden for one statement.
   var settings: [ConfigurationKey] = []
-  /// Options that may stand alone and are true then.
+  /// Boolean options that mean true when given without a value.
   var flags: [String] = []
   /// Options that may be given several times.
   var repeatable: [String] = []
-  /// What is no option is a text, also one with `=` in it.
+  /// Whether words that are not options are free text, even if they contain `=`.
   var takesText = false
-  /// All words are taken as they are.
+  /// Whether all words are positional, with no option parsing.
   var hasNoOptions = false
-  /// How many words it needs.
+  /// The allowed number of positional arguments.
   var wordCount = 0...Int.max
   var examples: [ManualPage.Example] = []
-  /// It is not in the manual.
+  /// Whether the command is omitted from the manual.
   var isHidden = false
   var run: @Sendable (Call) throws(EngineError) -> Outcome
 
-  /// `topic create`
+  /// The name with spaces instead of dots: `topic create`.
   var spokenName: String { String(name.map { $0 == "." ? " " : $0 }) }
 
   var usage: String { syntax.isEmpty ? spokenName : "\(spokenName) \(syntax)" }
 
   var optionNames: [String] { options + flags + settings.map(\.name) }
 
-  /// Headers have names of their own.
+  /// Whether the command accepts an option. `header.` accepts any header name as a suffix.
   func takes(_ option: String) -> Bool {
     options.contains(option) || settings.contains { $0.name == option } || flags.contains(option)
       || option.hasPrefix("header.") && options.contains("header.")
@@ -47,33 +47,33 @@ struct Command: Sendable {
   }
 }
 
-/// A statement on its way: what it was given, and what it may use.
+/// One invocation of a command: its arguments, session and engine.
 struct Call {
   let engine: StreamEngine
   let session: StreamSession
   let command: Command
   let arguments: Arguments
-  /// The statement as it was typed; empty for words that came split.
+  /// The statement text as typed; empty if the caller passed pre-split words.
   let text: [UInt8]
 
   var broker: Broker { engine.broker }
   var now: Int64 { engine.now }
 
-  /// The word at a place.
+  /// Returns a required positional argument.
   /// - Throws: `IllegalArgumentException` with the syntax if it is missing.
   func word(_ index: Int, _ name: String) throws(EngineError) -> Word {
     if let word = arguments[index] { return word }
     throw .usage("'\(command.spokenName)' needs \(name)", syntax: command.usage)
   }
 
-  /// A setting: as the statement says, else as the session has it.
+  /// Returns a setting from the statement's options, or else from the session.
   func setting(_ key: ConfigurationKey) throws(EngineError) -> String {
     guard let value = arguments.text(key.name) else { return session.configuration.text(key) }
     try key.check(value)
     return value
   }
 
-  /// All settings of a client, with what the statement says.
+  /// Returns the session's client settings with the statement's overrides applied.
   func settings(_ keys: [ConfigurationKey]) throws(EngineError) -> Configuration {
     var configuration = session.configuration
     for key in keys {
@@ -90,7 +90,7 @@ struct Call {
     return topic
   }
 
-  /// A partition as `orders/0`, or a topic with one partition by its name.
+  /// Resolves a partition argument: `orders/0`, or the name of a single-partition topic.
   func partition(_ index: Int = 0) throws(EngineError) -> PartitionLog {
     let text = try word(index, "a partition, as in `orders/0`").text
     let log = try partition(named: text)
@@ -112,7 +112,7 @@ struct Call {
 }
 
 extension Value {
-  /// A key or a payload: as a text where it is one.
+  /// Converts a key or value to text if it is valid UTF-8, and to bytes otherwise.
   static func payload(_ bytes: [UInt8]?) -> Value {
     guard let bytes else { return .null }
     return String(validating: bytes, as: UTF8.self).map { .text($0) } ?? .bytes(bytes)

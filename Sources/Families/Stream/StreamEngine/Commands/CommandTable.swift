@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// All commands, by name.
+/// The table of all commands, indexed by name.
 struct CommandTable: Sendable {
   static let shared = CommandTable()
 
   let commands: [Command]
   private let indexes: [String: Int]
-  /// First words that want a second one: `topic`.
+  /// The first words of two-word commands, such as `topic`.
   private let families: Set<String>
 
   private init() {
@@ -24,10 +24,10 @@ struct CommandTable: Sendable {
       })
   }
 
-  /// The command that words begin with, and how many of them its name takes.
+  /// Finds the command that `words` start with, and the number of words in its name.
   func find(_ words: [Word]) -> (command: Command, wordCount: Int)? {
     guard let first = words.first, !first.isQuoted else { return nil }
-    // As most people type it.
+    // Fast path: an exact match needs no normalization.
     if let index = indexes[first.text] { return (commands[index], 1) }
     let name = Self.plain(first.text)
     if words.count > 1, families.contains(name),
@@ -38,7 +38,7 @@ struct CommandTable: Sendable {
     return indexes[name].map { (commands[$0], 1) }
   }
 
-  /// In small letters, with `-` in the place of `_`.
+  /// Lowercases a name and replaces `_` with `-`.
   private static func plain(_ name: String) -> String {
     String(
       decoding: name.utf8.map { $0 == UInt8(ascii: "_") ? 0x2D : ASCII.lowercased($0) },

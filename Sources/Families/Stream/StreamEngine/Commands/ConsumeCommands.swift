@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Reading records without being asked to keep at it.
+/// One-shot commands that read records without a lasting subscription.
 enum ConsumeCommands {
   static let all: [Command] = [
     Command(
@@ -78,7 +78,7 @@ enum ConsumeCommands {
     return group.isEmpty ? nil : group
   }
 
-  /// Reads as a member of a group, and commits what it hands out.
+  /// Reads as a member of a group, and commits the offsets of the returned records.
   private static func consuming(_ topic: StreamTopic, as group: String, _ call: Call)
     throws(EngineError) -> () throws(EngineError) -> Outcome?
   {
@@ -118,7 +118,7 @@ enum ConsumeCommands {
     }
   }
 
-  /// Reads for itself, from wherever it likes.
+  /// Reads without a group, from any start position.
   private static func reading(_ topic: StreamTopic, _ call: Call) throws(EngineError)
     -> () throws(EngineError) -> Outcome?
   {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Reading as a member of a group, step by step.
+/// Commands that run a group consumer one step at a time.
 enum ConsumerCommands {
   static let all: [Command] = [
     Command(
@@ -68,7 +68,7 @@ enum ConsumerCommands {
       group: "consuming", options: ["group"], wordCount: 0...0, run: kill),
   ]
 
-  /// The group that a statement names, else the one that the session is in.
+  /// Returns the group that the statement names, or else the session's group.
   static func groupName(_ call: Call) throws(EngineError) -> String {
     if let group = call.arguments.text("group") ?? call.arguments.text(ClientKeys.groupID.name) {
       return group
@@ -111,7 +111,7 @@ enum ConsumerCommands {
     let limit = try call.arguments.number("max", as: Int.self, atLeast: 1)
     let consumer: Consumer
     if let topic = call.arguments[0]?.text {
-      // A consumer that is polled by hand commits by hand.
+      // A consumer that is polled manually defaults to manual commits.
       if call.arguments.option(ClientKeys.autoCommit.name) == nil {
         configuration.set(ClientKeys.autoCommit.name, "false")
       }
@@ -161,7 +161,7 @@ enum ConsumerCommands {
 
   // MARK: - Offsets
 
-  /// Reads `{"0": 5}` or `{"orders-0": 5}`.
+  /// Parses offsets given as `{"0": 5}` or `{"orders-0": 5}`.
   static func offsets(_ json: JSON, topic: String?) throws(EngineError) -> [(TopicPartition, Int64)]
   {
     guard case .object(let members) = json else {
@@ -206,7 +206,7 @@ enum ConsumerCommands {
     return call.done("")
   }
 
-  /// A consumer that has lost its partitions may not say how far they have been read.
+  /// Rejects an offset commit from a consumer that has lost its partitions.
   private static func checkMembership(_ consumer: Consumer, _ call: Call) throws(EngineError) {
     guard let group = call.broker.groups[consumer.group] else { return }
     guard group.member(consumer.memberID) != nil else {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Consumer groups, seen from outside.
+/// Commands that administer consumer groups.
 enum GroupCommands {
   private static let places = [
     "to", "to-earliest", "to-latest", "to-offset", "to-datetime", "to-current", "by-duration",
@@ -70,7 +70,7 @@ enum GroupCommands {
       })
   }
 
-  /// How a group stands in one partition.
+  /// A group's committed offset and lag for one partition.
   struct Standing: Equatable, Sendable {
     var partition: TopicPartition
     var committed: Int64?
@@ -145,7 +145,7 @@ enum GroupCommands {
 
   // MARK: - Resetting
 
-  /// Where a reset goes to, in the words of this shell or of Kafka's.
+  /// Parses the target of an offset reset, given in Loupe's or Kafka's option syntax.
   private static func choice(_ call: Call) throws(EngineError) -> OffsetChoice? {
     let arguments = call.arguments
     var given: [Arguments.Option] = []
@@ -202,7 +202,8 @@ enum GroupCommands {
       })
   }
 
-  /// `topic=orders`, `topic=orders:0,1`; all that the group has read if none is named.
+  /// Resolves `topic=orders` or `topic=orders:0,1`. Defaults to all partitions that the group has
+  /// consumed.
   private static func logs(_ call: Call, _ group: ConsumerGroup?) throws(EngineError)
     -> [PartitionLog]
   {
@@ -293,7 +294,7 @@ enum GroupCommands {
 }
 
 extension StreamEngine {
-  /// Forgets a group without members.
+  /// Deletes a group, which must have no members.
   func delete(_ group: ConsumerGroup) throws(EngineError) {
     guard group.members.isEmpty else { throw .groupNotEmpty(group.name) }
     var messages = group.offsets.keys.sorted().map {
@@ -307,7 +308,7 @@ extension StreamEngine {
 }
 
 extension ConsumerGroup {
-  /// - Throws: `GroupSubscribedToTopicException` while members read a topic.
+  /// - Throws: `GroupSubscribedToTopicException` if any member is subscribed to the topic.
   func checkUnread(_ topic: String) throws(EngineError) {
     guard members.contains(where: { $0.topics.contains(topic) }) else { return }
     throw .kafka(

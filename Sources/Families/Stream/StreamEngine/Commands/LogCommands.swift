@@ -1,7 +1,7 @@
 import DateTime
 import EngineAPI
 
-/// Under the protocol: segments, batches, markers, housekeeping.
+/// Low-level log commands for segments, batches, transaction markers and maintenance.
 enum LogCommands {
   private static let producer = ["producer_id", "producer_epoch"]
 

@@ -1,7 +1,7 @@
 import DateTime
 import EngineAPI
 
-/// Records as a table.
+/// Presents records as table rows.
 final class LogRows: RowSource {
   let columns: [Column]
   let tag: String? = nil
@@ -9,7 +9,7 @@ final class LogRows: RowSource {
   private let feed: RecordFeed
   private let hasHeaders: Bool
 
-  /// - Parameter showsHeaders: also where the first records have none.
+  /// - Parameter showsHeaders: shows the headers column even if the first records have no headers.
   init(
     _ feed: RecordFeed, showsHeaders: Bool = false, notices: [String] = []
   ) throws(EngineError) {
@@ -45,7 +45,7 @@ final class LogRows: RowSource {
     return batch
   }
 
-  /// `name=value,name=value`; nil if there are none.
+  /// Formats headers as `name=value,name=value`; nil if there are none.
   static func text(_ headers: [Message.Header]) -> String? {
     guard !headers.isEmpty else { return nil }
     return headers.map { header in
@@ -54,7 +54,7 @@ final class LogRows: RowSource {
   }
 }
 
-/// Lines as another program writes them.
+/// Presents lines of text in the output format of an external tool.
 final class LineRows: RowSource {
   /// A format can make a line far longer than its record, and readers poll between batches.
   private static let batchSizeBytesMax = 1 << 20
@@ -65,11 +65,11 @@ final class LineRows: RowSource {
   private let feed: RecordFeed?
   private let line: (StreamEngine.Polled) -> [UInt8]
   private var lines: [String]
-  /// Records that the feed has given, and that did not fit into the last batch.
+  /// Records already read from the feed that did not fit into the last batch.
   private var pending: ArraySlice<StreamEngine.Polled> = []
 
-  /// One line a record.
-  /// - Parameter line: a record as bytes, without a line feed.
+  /// Formats each record as one line.
+  /// - Parameter line: formats a record as bytes, without a trailing newline.
   init(
     _ feed: RecordFeed, notices: [String] = [],
     _ line: @escaping (StreamEngine.Polled) -> [UInt8]

@@ -1,17 +1,17 @@
 import DateTime
 import EngineAPI
 
-/// A place in a partition, as people say it.
+/// A position in a partition, as a user specifies it.
 enum OffsetChoice: Equatable, Sendable {
   case beginning, end
   case offset(Int64)
-  /// The first record that is as late, or later: milliseconds since 1970.
+  /// The first record at or after a timestamp, in epoch milliseconds.
   case time(Int64)
-  /// So many records from where a group stands.
+  /// A number of records relative to the group's current offset.
   case shift(Int64)
 
-  /// Reads `beginning`, `end`, `42`, `+5`, `-5`, `2024-01-01`, `2024-01-01T10:30:00`,
-  /// `@1704067200000`, `PT5M` (five minutes ago).
+  /// Parses `beginning`, `end`, `42`, `+5`, `-5`, `2024-01-01`, `2024-01-01T10:30:00`,
+  /// `@1704067200000` or `PT5M` (five minutes ago).
   init?(_ text: String, now: Int64) {
     switch text.lowercased() {
     case "beginning", "earliest", "start": self = .beginning
@@ -35,8 +35,8 @@ enum OffsetChoice: Equatable, Sendable {
 
   static let syntax = "beginning | end | OFFSET | 2024-01-01T10:00:00 | PT5M"
 
-  /// The offset in a partition.
-  /// - Parameter current: where a group stands; shifts count from there.
+  /// Resolves the position to an offset in a partition.
+  /// - Parameter current: the group's current offset, which a shift is relative to.
   func offset(in log: PartitionLog, current: Int64? = nil) throws(EngineError) -> Int64 {
     let end = try log.readableEnd()
     switch self {
@@ -50,7 +50,7 @@ enum OffsetChoice: Equatable, Sendable {
     }
   }
 
-  /// `PT1H30M`, `P2D` in milliseconds.
+  /// Parses an ISO 8601 duration such as `PT1H30M` or `P2D` into milliseconds.
   static func duration(_ text: String) -> Int64? {
     let duration = ISODuration(ArraySlice(text.utf8))
     guard duration.failure == nil else { return nil }
@@ -68,7 +68,7 @@ enum OffsetChoice: Equatable, Sendable {
     return total
   }
 
-  /// A date, or a date and a time, in UTC.
+  /// Parses a UTC date, with an optional time, into epoch milliseconds.
   static func moment(_ text: String) -> Int64? {
     let syntax = ISO8601(
       [.singleDigits, .spaceSeparator, .emptyTime, .anyFractionLength], yearDigits: 1...4)

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// How fast it is: what Kafka's two tools of these names measure.
+/// Throughput benchmarks modeled on Kafka's producer and consumer performance tools.
 enum PerformanceCommands {
-  /// Values are cut out of so many random letters.
+  /// The size of the buffer of random letters from which record values are sliced.
   private static let letterCount = 1 << 16
 
   static let all: [Command] = [
@@ -80,7 +80,7 @@ enum PerformanceCommands {
     return Double(Int(number * 1000 + 0.5)) / 1000
   }
 
-  /// Records of random letters, batch after batch, in turn to each partition.
+  /// Generates batches of records with random values, round robin over the partitions.
   private struct Load {
     private let topic: StreamTopic
     private let size: Int
@@ -118,7 +118,7 @@ enum PerformanceCommands {
       }
     }
 
-    /// - Returns: the number of the first record that has no room.
+    /// - Returns: the number of the first record that did not fit into the batch.
     private func fill(_ builder: inout BatchBuilder, from start: Int, to end: Int) -> Int {
       builder.removeAll()
       let sizeMax = min(delivery.batchSizeBytes, topic.settings.maxMessageSizeBytes)

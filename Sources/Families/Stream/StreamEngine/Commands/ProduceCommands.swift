@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Sending records.
+/// Commands that produce records.
 enum ProduceCommands {
-  /// Records of one statement are made in pieces of so many.
+  /// A statement generates its records in chunks of this many.
   private static let countPerPiece = 10_000
 
   static let settings = [
@@ -49,7 +49,7 @@ enum ProduceCommands {
       options: ["partitions"], takesText: true, run: partition), produceRows,
   ]
 
-  /// Keys and values in turn, an empty key for none: what files are sent by.
+  /// Produces alternating keys and values, where an empty key means none. Used to import files.
   private static let produceRows = Command(
     name: "produce-rows", summary: "", group: "producing", hasNoOptions: true, isHidden: true,
     run: { (call) throws(EngineError) in
@@ -80,7 +80,7 @@ enum ProduceCommands {
     let isNew = !set.isEmpty
     var message = try message(call)
     let log = try choosePartition(for: message, topic, call)
-    // A record that lingers is refused now, not when it is sent.
+    // Validate a lingering record now, rather than when its batch is sent.
     try log.checkRecord(hasKey: message.key != nil, timestamp: message.timestamp, now: call.now)
     let configuration = try call.settings(settings)
     let delivery = call.session.delivery(configuration)
@@ -109,7 +109,7 @@ enum ProduceCommands {
     return .records(placements.map { record($0, delivery) })
   }
 
-  /// The record that a statement tells of.
+  /// Builds the record that a statement describes.
   static func message(_ call: Call) throws(EngineError) -> Message {
     Message(
       timestamp: try call.arguments.number("timestamp") ?? call.now,
@@ -119,7 +119,7 @@ enum ProduceCommands {
       })
   }
 
-  /// With `acks=0` a producer is told no offset.
+  /// Builds the result row. With `acks=0` the producer receives no offset.
   private static func record(
     _ placement: Placement, _ delivery: StreamSession.Delivery
   ) -> Record {
@@ -129,7 +129,7 @@ enum ProduceCommands {
     ]
   }
 
-  /// The words that are no options, as they were typed; nil for a tombstone.
+  /// Returns the record value: the positional words as typed, or nil for a tombstone.
   private static func value(_ call: Call) throws(EngineError) -> [UInt8]? {
     let words = call.arguments.words.dropFirst()
     guard let first = words.first, let last = words.last else { return nil }
@@ -146,7 +146,7 @@ enum ProduceCommands {
     return Array(call.text[span])
   }
 
-  /// The topic of a name, made if that is allowed.
+  /// Looks up a topic, creating it if automatic topic creation is enabled.
   static func topic(_ name: String, _ call: Call, in set: inout ChangeSet) throws(EngineError)
     -> StreamTopic
   {
@@ -161,7 +161,7 @@ enum ProduceCommands {
       configuration: [], in: &set)
   }
 
-  /// By the partition that is said, by the key, or where other records without one went last.
+  /// Chooses the explicit partition, else the key's hash partition, else the sticky partition.
   static func choosePartition(
     for message: Message, _ topic: StreamTopic, _ call: Call
   ) throws(EngineError) -> PartitionLog {
@@ -206,8 +206,8 @@ enum ProduceCommands {
 }
 
 extension StreamSession {
-  /// Where a record goes. Those without a key stay together until they are a batch, as with Kafka's
-  /// built-in partitioner.
+  /// Chooses a record's partition. Records without a key stick to one partition until they fill a
+  /// batch, as in Kafka's built-in partitioner.
   func partitionNumber(for message: Message, _ topic: StreamTopic, batchSizeBytes: Int) -> Int {
     let count = topic.partitions.count
     if let key = message.key { return Murmur2.partition(of: key, among: count) }

@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// Records of some partitions, one after the other, read from the logs while they are asked for.
+/// Lazily reads the records of several partitions, one partition after another.
 final class RecordFeed {
-  /// A part of a partition that is still to be read.
+  /// A range of a partition that remains to be read.
   struct Stretch {
     var log: PartitionLog
     var offset: Int64
-    /// The first offset that is not wanted.
+    /// The exclusive end offset.
     var end: Int64
   }
 
@@ -15,17 +15,17 @@ final class RecordFeed {
   private var stretches: ArraySlice<Stretch>
   private let isCommittedOnly: Bool
   private var countLeft: Int
-  /// Records that are there already.
+  /// Records that have been read but not yet returned.
   private var ready: [StreamEngine.Polled] = []
 
-  /// - Parameter countMax: how many records at most.
+  /// - Parameter countMax: the maximum number of records to return.
   init(_ stretches: [Stretch], isCommittedOnly: Bool, countMax: Int) {
     self.stretches = stretches[...]
     self.isCommittedOnly = isCommittedOnly
     countLeft = countMax
   }
 
-  /// Records that have been read.
+  /// Creates a feed over records that have already been read.
   init(_ polled: [StreamEngine.Polled]) {
     stretches = []
     isCommittedOnly = false
@@ -33,16 +33,16 @@ final class RecordFeed {
     ready = polled
   }
 
-  /// More may have to be read.
+  /// Whether more records may remain to be read from the logs.
   var isOpen: Bool { !stretches.isEmpty && countLeft > 0 }
 
-  /// Looks at the first records; they are given out all the same.
+  /// Returns the next batch of records without consuming it.
   func peek() throws(EngineError) -> [StreamEngine.Polled] {
     if ready.isEmpty { ready = try read() }
     return ready
   }
 
-  /// The next records; none at the end.
+  /// Returns the next batch of records; empty at the end.
   func next() throws(EngineError) -> [StreamEngine.Polled] {
     let polled = ready.isEmpty ? try read() : ready
     ready = []
@@ -54,7 +54,7 @@ final class RecordFeed {
     var polled: [StreamEngine.Polled] = []
     let wanted = min(countLeft, Self.countPerBatch)
     while polled.count < wanted, var stretch = stretches.popFirst() {
-      // Retention may have gone on meanwhile.
+      // Retention may have advanced the log start offset since the last read.
       stretch.offset = max(stretch.offset, stretch.log.startOffset)
       let fetched = try stretch.log.fetch(
         from: min(stretch.offset, stretch.log.endOffset), isCommittedOnly: isCommittedOnly,

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Settings of the session and of the broker.
+/// Commands that show and change session and broker settings.
 enum SettingCommands {
   static let all: [Command] = [
     Command(
@@ -48,7 +48,7 @@ enum SettingCommands {
   }
 }
 
-/// Restores what only memory holds when a copy of the engine is made. Users do not type it.
+/// An internal command that restores in-memory state when the engine is copied.
 enum StateCommand {
   static let name = "restore-groups"
   /// The same command for a state without group members, which only views use. A topology that

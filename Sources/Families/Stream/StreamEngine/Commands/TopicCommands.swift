@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Topics: made, looked at, changed, deleted.
+/// Commands that create, describe, alter and delete topics.
 enum TopicCommands {
   private static let replicationFactor = "replication.factor"
   static let replicaAssignment = "replica.assignment"
@@ -41,7 +41,7 @@ enum TopicCommands {
       ], run: delete),
   ]
 
-  /// The settings of a statement, checked; those without a value go back to the default.
+  /// Validates the settings in a statement. An empty value restores the default.
   static func changes(
     _ arguments: Arguments, _ keys: [ConfigurationKey]
   ) throws(EngineError) -> [ConfigurationChange] {
@@ -58,7 +58,7 @@ enum TopicCommands {
     return changes
   }
 
-  /// Settings without an effect are named to the user.
+  /// Returns a notice for each changed setting that has no effect.
   static func notices(
     _ changes: [ConfigurationChange], _ keys: [ConfigurationKey], _ session: StreamSession
   ) -> [String] {
@@ -198,7 +198,7 @@ enum TopicCommands {
 }
 
 extension String {
-  /// Whether a part stands anywhere in the text.
+  /// Whether the text contains `part` as a substring, compared bytewise.
   func holds(_ part: String) -> Bool {
     let (text, part) = (Array(utf8), Array(part.utf8))
     guard part.count <= text.count else { return false }
@@ -218,7 +218,7 @@ extension StreamEngine {
     try queries.checkUnused(topic.name)
   }
 
-  /// Deletes a topic, and what groups have said of it.
+  /// Deletes a topic and the groups' committed offsets for it.
   func delete(_ topic: StreamTopic) throws(EngineError) {
     var set = ChangeSet()
     set.add(.topicDeleted(number: topic.number))
@@ -230,8 +230,8 @@ extension StreamEngine {
     try noteChange(of: topic.name)
   }
 
-  /// Groups that read a topic arrange themselves anew when its partitions have changed. Drivers see
-  /// to that themselves.
+  /// Rebalances the groups subscribed to a topic whose partitions changed. Groups of drivers do
+  /// that themselves.
   func noteChange(of topic: String) throws(EngineError) {
     for session in sessions {
       for consumer in session.consumers.values where broker.topics[topic] == nil {

@@ -1,7 +1,7 @@
 import DateTime
 import EngineAPI
 
-/// Transactions: of the session's producer, and of any producer by its number.
+/// Transaction commands, for the session's producer or for any producer by ID.
 enum TransactionCommands {
   private static let producer = ["producer_id", "producer_epoch"]
 
@@ -47,7 +47,7 @@ enum TransactionCommands {
       group: "transactions", wordCount: 1...1, run: describe),
   ]
 
-  /// The producer that a statement names by number.
+  /// Returns the producer that a statement identifies with `producer_id`; nil if none is given.
   static func identity(_ call: Call) throws(EngineError) -> ProducerIdentity? {
     guard let id = try call.arguments.number("producer_id", as: Int64.self, atLeast: -1) else {
       return nil
@@ -97,13 +97,13 @@ enum TransactionCommands {
     }
     try call.broker.transactionsLog?.checkLeader()
     try session.sendWaiting()
-    // A transaction in which nothing was written ends without a word to anybody.
+    // A transaction that wrote nothing ends without contacting the coordinator.
     let state = call.broker.transactions.state(ofProducer: identity.id)
     let isOpen = state?.status == .ongoing || state?.producerEpoch != identity.epoch
     do throws(EngineError) {
       if isOpen { try call.broker.endTransaction(of: identity, isCommit: isCommit) }
     } catch {
-      // A producer that is fenced off has no transaction any more.
+      // A fenced producer has lost its transaction.
       if error.category == .conflict { session.producer = Producer() }
       throw error
     }

@@ -1,7 +1,8 @@
 import EngineAPI
 import Storage
 
-/// Compacting a partition: new files beside the old ones, then one change puts them in their place.
+/// Compacts a partition: writes new segment files beside the old ones, then swaps them in
+/// atomically.
 extension Broker {
   @discardableResult
   func compact(_ partition: PartitionLog) throws(EngineError) -> LogCleaner.Report {
@@ -82,14 +83,14 @@ private struct CleanedSegment {
     partition.saveIndex(of: segment)
   }
 
-  /// What is left is removed by the next opening.
+  /// Deletes the segment's files, ignoring errors. The next startup removes any that remain.
   func discard() {
     do throws(DiskError) { try partition.removeFiles(of: [segment]) } catch {}
   }
 }
 
 extension PartitionLog {
-  /// How much of the closed segments has not been compacted yet.
+  /// The fraction of the closed segments' bytes that has not been compacted yet.
   var dirtyRatio: Double {
     let closed = segments.dropLast().map(\.summary)
     let size = closed.reduce(0) { $0 + $1.sizeBytes }

@@ -1,14 +1,15 @@
-/// Follows transactions along a log that is being compacted: the records of aborted ones go at
-/// once, and a marker goes when nothing of its transaction is left.
+/// Tracks transactions during compaction. Aborted records are removed immediately, and a marker is
+/// removed once its transaction has no records left.
 ///
 /// **Source:** Kafka's `CleanedTransactionMetadata`.
 struct CleanedTransactions {
-  /// By first offset.
+  /// The aborted transactions, sorted by first offset.
   private let aborted: [AbortedTransaction]
   private var next = 0
-  /// Aborted transactions that the place reached is in, and whether they have had records there.
+  /// The aborted transactions that span the current offset, by producer ID, and whether any of
+  /// their records were seen.
   private var openAborted: [Int64: Bool] = [:]
-  /// Producers of committed records whose marker is still to come.
+  /// The producers with committed records whose marker has not been reached yet.
   private var openCommitted: Set<Int64> = []
 
   init(_ aborted: [AbortedTransaction]) {
@@ -24,8 +25,9 @@ struct CleanedTransactions {
     }
   }
 
-  /// Whether a batch counts for nothing: it was aborted, or marks the end of what is gone.
-  /// - Parameter marker: of a control batch; nil for one without its record.
+  /// Whether a batch can be discarded: it was aborted, or it is the marker of a transaction with no
+  /// records left.
+  /// - Parameter marker: the marker of a control batch; nil if the batch has no record.
   mutating func isNeedless(_ header: BatchHeader, marker: TransactionMarker?) -> Bool {
     advance(to: header.lastOffset)
     guard header.isControl else {

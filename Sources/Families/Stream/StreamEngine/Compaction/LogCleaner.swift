@@ -3,15 +3,15 @@ import EngineAPI
 /// One pass of compaction over the closed segments of a partition.
 ///
 ///     1. read: key ─► its newest offset           OffsetMap
-///     2. read again, and write what stays         a@0 a@1 b@2 a@3  ─►  b@2 a@3
+///     2. read again, and write retained records   a@0 a@1 b@2 a@3  ─►  b@2 a@3
 ///
-/// What stays: the newest record of each key; a tombstone for `delete.retention.ms` after the first
-/// pass that has seen it; markers of transactions that still have records; the last batch of each
-/// producer, if need be without records, since it tells the next sequence number.
+/// The cleaner retains the newest record of each key; a tombstone for `delete.retention.ms` after
+/// the first pass that saw it; the markers of transactions that still have records; and each
+/// producer's last batch, even if empty, because it determines the next sequence number.
 ///
 /// **Source:** Kafka's `LogCleaner.Cleaner` and KIP-534.
 struct LogCleaner {
-  /// How much went through, and what stayed.
+  /// Record counts and sizes before and after compaction.
   struct Report: Equatable, Sendable {
     var recordCountBefore = 0
     var recordCountAfter = 0
@@ -31,7 +31,8 @@ struct LogCleaner {
     self.budget = budget
   }
 
-  /// The closed segments that may be compacted: nothing of an open transaction, nothing too young.
+  /// The number of leading closed segments that can be compacted: below the last stable offset and
+  /// older than `min.compaction.lag.ms`.
   private var segmentCount: Int {
     let lag = partition.settings.minCompactionLagMilliseconds
     let stable = partition.lastStableOffset
@@ -41,10 +42,10 @@ struct LogCleaner {
     }.count
   }
 
-  /// Compacts, handing out what stays.
+  /// Runs the compaction and passes the retained batches to `body`.
   /// - Parameters:
-  ///   - begin: is called before the batches of a new segment, with the numbers of the old ones.
-  ///   - body: gets each batch that stays, in order.
+  ///   - begin: called at the start of each output segment, with the indices of its input segments.
+  ///   - body: called with each retained batch, in order.
   mutating func run(
     begin: (Range<Int>) throws(EngineError) -> Void,
     _ body: (UnsafeRawBufferPointer, BatchHeader) throws(EngineError) -> Void
@@ -71,7 +72,7 @@ struct LogCleaner {
     if budget.interrupt.isSet { throw .interrupted() }
   }
 
-  /// Neighbouring segments that fit one together.
+  /// Groups adjacent segments whose combined size fits into one segment.
   private func groups(of count: Int) -> [Range<Int>] {
     var groups: [Range<Int>] = []
     var start = 0
@@ -87,7 +88,7 @@ struct LogCleaner {
     return groups + [start..<count]
   }
 
-  /// Fills the map, as far as memory reaches: what is behind stays as it is.
+  /// Builds the offset map until memory runs out. Records after that point are retained unchanged.
   private mutating func findNewest(in count: Int) throws(EngineError) {
     var transactions = CleanedTransactions(partition.abortedTransactions)
     for number in 0..<count {
@@ -112,7 +113,7 @@ struct LogCleaner {
     }
   }
 
-  // MARK: - One batch
+  // MARK: - Cleaning a batch
 
   private mutating func clean(
     _ batch: UnsafeRawBufferPointer, _ header: BatchHeader,
@@ -165,7 +166,7 @@ struct LogCleaner {
     return header.isControl && header.producerEpoch == entry.epoch
   }
 
-  /// Writes a batch anew with some of its records. Offsets and sequence numbers stay.
+  /// Rewrites a batch with a subset of its records, preserving offsets and sequence numbers.
   private mutating func write(
     _ messages: [Message], _ header: BatchHeader, horizon: Int64?,
     _ body: (UnsafeRawBufferPointer, BatchHeader) throws(EngineError) -> Void

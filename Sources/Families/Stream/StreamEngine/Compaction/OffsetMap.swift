@@ -1,13 +1,14 @@
 import EngineAPI
 
-/// The newest offset of each key, by 128 bits of its hash: 24 bytes a key, however long keys are.
+/// Maps each key's 128-bit hash to its newest offset. An entry takes 24 bytes, regardless of key
+/// length.
 ///
-/// **Source:** Kafka's `SkimpyOffsetMap`, which has MD5 in the place of this hash.
+/// **Source:** Kafka's `SkimpyOffsetMap`, which uses MD5 instead of this hash.
 struct OffsetMap {
   private struct Slot {
     var first: UInt64 = 0
     var second: UInt64 = 0
-    /// -1 for a free slot.
+    /// The key's newest offset; -1 for an empty slot.
     var offset: Int64 = -1
   }
 
@@ -15,15 +16,15 @@ struct OffsetMap {
 
   private var slots = [Slot](repeating: Slot(), count: 64)
   private(set) var count = 0
-  /// Records behind it have not been looked at.
+  /// The highest offset added to the map. Later records have not been scanned.
   var latestOffset: Int64 = -1
 
-  /// What the next growth takes.
+  /// The bytes that the next insertion would allocate to grow the table; 0 if it fits.
   var growthSizeBytes: Int {
     (count + 1) * 4 > slots.count * 3 ? slots.count * 2 * MemoryLayout<Slot>.stride : 0
   }
 
-  /// The newest offset of a key; -1 for one that is not there.
+  /// Returns the newest offset of a key; -1 if the key is absent.
   func offset(of key: UnsafeRawBufferPointer) -> Int64 {
     slots[place(of: Self.hash(key), in: slots)].offset
   }

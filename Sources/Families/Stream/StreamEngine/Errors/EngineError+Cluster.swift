@@ -76,7 +76,7 @@ extension EngineError {
     kafka("InvalidReplicaAssignmentException", .constraint, message)
   }
 
-  /// A topic asks for a number of replicas that is not possible outside a cluster.
+  /// The requested replication factor is not possible outside a cluster.
   static func invalidReplicationFactor(_ factor: Int, brokerCount: Int) -> EngineError {
     guard factor > 0 else {
       return kafka(

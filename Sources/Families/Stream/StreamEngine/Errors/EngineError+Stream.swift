@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// Errors by the names of Kafka's exceptions, mostly in its words.
+/// Errors named after Kafka's exceptions, mostly with Kafka's messages.
 extension EngineError {
   static func kafka(
     _ name: String, _ category: Category, _ message: String, hint: String? = nil
@@ -9,7 +9,7 @@ extension EngineError {
     EngineError(name, category, message, hint: hint)
   }
 
-  /// The disk has refused something, or does not hold what it should.
+  /// Converts a storage error, such as a failed disk operation or corrupt data.
   static func storage(_ error: StorageError) -> EngineError {
     switch error {
     case .device(let cause):

@@ -1,23 +1,23 @@
-/// How the partitions of a group's topics are shared out among its members.
+/// A strategy for assigning the partitions of a group's topics to its members.
 enum Assignor: String, CaseIterable, Sendable {
   case range
   case roundRobin = "roundrobin"
   case sticky
   case cooperativeSticky = "cooperative-sticky"
 
-  /// Members keep what they hold while the group is arranged anew.
+  /// Whether members keep their partitions during a rebalance.
   var isCooperative: Bool { self == .cooperativeSticky }
 
-  /// What an assignor knows of a member.
+  /// A group member's subscription and current partitions, as input to an assignor.
   struct Member: Equatable, Sendable {
     var id: String
-    /// Set for static members, which come first.
+    /// The `group.instance.id` of a static member. Static members sort first.
     var instanceID: String?
     var topics: [String]
     var owned: [TopicPartition] = []
   }
 
-  /// The assignor of a name, also by Kafka's class: `…RangeAssignor`.
+  /// Looks up an assignor by its name or its Kafka class name, such as `…RangeAssignor`.
   init?(named name: String) {
     let last = name.split(separator: ".").last.map(String.init) ?? name
     let plain = last.lowercased().replacingSuffix("assignor", with: "")
@@ -29,9 +29,8 @@ enum Assignor: String, CaseIterable, Sendable {
     self = found
   }
 
-  /// The partitions of each member, in order. Every partition that anybody has subscribed to has
-  /// exactly one owner.
-  /// - Parameter partitionCounts: of each topic that exists.
+  /// Returns each member's partitions, sorted. Every subscribed partition gets exactly one owner.
+  /// - Parameter partitionCounts: the partition count of each existing topic.
   func assignment(
     of members: [Member], partitionCounts: [String: Int]
   ) -> [String: [TopicPartition]] {
@@ -58,7 +57,7 @@ enum Assignor: String, CaseIterable, Sendable {
     return result
   }
 
-  /// Static members by their names, then the others by their ids.
+  /// Orders static members by instance ID, followed by dynamic members by member ID.
   ///
   /// **Source:** Kafka's `AbstractPartitionAssignor.MemberInfo`.
   private static func isBefore(_ a: Member, _ b: Member) -> Bool {
@@ -70,8 +69,8 @@ enum Assignor: String, CaseIterable, Sendable {
     }
   }
 
-  /// Neighbouring partitions to each; the first members get one more where it does not come out
-  /// even.
+  /// Assigns each member a contiguous range. If the partitions do not divide evenly, the first
+  /// members get one more.
   ///
   /// **Source:** Kafka's `RangeAssignor`.
   private static func assignRange(
@@ -88,7 +87,7 @@ enum Assignor: String, CaseIterable, Sendable {
     }
   }
 
-  /// One partition after the other to one member after the other.
+  /// Assigns the partitions to the members in round-robin order.
   ///
   /// **Source:** Kafka's `RoundRobinAssignor`.
   private static func assignInTurn(

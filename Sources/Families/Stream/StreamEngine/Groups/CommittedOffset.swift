@@ -1,31 +1,31 @@
 import EngineAPI
 
-/// How far a group has read a partition, as it has said itself.
+/// A group's committed offset for one partition.
 struct CommittedOffset: Equatable, Sendable {
-  /// Of the next record to read.
+  /// The offset of the next record to read.
   var offset: Int64
   var metadata = ""
   var commitMilliseconds: Int64
-  /// The leader epoch of the last record read, with which a consumer detects truncation.
+  /// The leader epoch of the last record read, which lets a consumer detect truncation.
   var leaderEpoch: Int32 = -1
 }
 
-/// A record of `__consumer_offsets`: a group's offset in a partition, or a group itself.
+/// A record of `__consumer_offsets`: an offset commit or a group's metadata.
 ///
 /// | record | key | value |
 /// | --- | --- | --- |
 /// | offset | version 1 (2), group, topic, partition (4) | version 3 (2), offset (8), leader epoch (4), metadata, time (8) |
 /// | group | version 2 (2), group | version 3 (2), protocol type, generation (4), protocol, leader, time (8), members |
 ///
-/// No value is a tombstone: the offset is forgotten, or the group.
+/// A record without a value is a tombstone, which deletes the offset or the group.
 ///
 /// **Source:** Kafka's OffsetCommitKey, OffsetCommitValue, GroupMetadataKey and GroupMetadataValue.
 enum OffsetRecord: Equatable, Sendable {
   case offset(group: String, TopicPartition, CommittedOffset?)
-  /// - Parameter generation: nil for a group that was deleted.
+  /// - Parameter generation: nil for a deleted group.
   case group(String, generation: Int32?, assignor: String)
 
-  /// - Parameter members: how a group's members stand in the record, with their count.
+  /// - Parameter members: the group's encoded member list, including its count.
   func message(now: Int64, members: [UInt8] = [0, 0, 0, 0]) -> Message {
     var key: [UInt8] = []
     var value: [UInt8]?
@@ -59,7 +59,7 @@ enum OffsetRecord: Equatable, Sendable {
     return Message(timestamp: now, key: key, value: value)
   }
 
-  /// Reads a record; nil for one of another kind.
+  /// Decodes a record; nil if it is of another kind.
   init?(_ record: RecordCursor.View) {
     guard let key = record.key else { return nil }
     var reader = WireReader(key)

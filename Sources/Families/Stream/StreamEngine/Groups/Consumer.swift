@@ -1,20 +1,22 @@
 import EngineAPI
 
-/// What a session is as a consumer of one group: where it stands in each of its partitions.
+/// A session's state as a consumer in one group, including its position in each partition.
 final class Consumer {
   let group: String
-  /// Another one each time that it joins.
+  /// The member ID, which changes each time the consumer joins.
   var memberID: String
   var topics: [String]
   var configuration: Configuration
-  /// Of the next record to hand out. A partition has none before its first poll.
+  /// The offset of the next record to return, per partition. Unset until the partition's first
+  /// poll.
   var positions: [TopicPartition: Int64] = [:]
-  /// Where `auto.offset.reset=latest` set the first position. Only `\why` reads it.
+  /// The initial positions that `auto.offset.reset=latest` chose. Only `\why` reads them.
   var latestStarts: [TopicPartition: Int64] = [:]
   var paused: Set<TopicPartition> = []
-  /// When what has been read is committed next.
+  /// The time of the next auto-commit.
   var nextCommit: Int64
-  /// Where the next poll begins among the partitions, so that none is always last.
+  /// The index of the partition at which the next poll starts. It rotates so that no partition
+  /// starves.
   var turn = 0
 
   init(
@@ -31,7 +33,7 @@ final class Consumer {
   var commitsByItself: Bool { configuration.flag(ClientKeys.autoCommit) }
   var isCommittedOnly: Bool { configuration.text(ClientKeys.isolation) == "read_committed" }
 
-  /// The assignors that it knows, the best first.
+  /// The assignors that the consumer supports, in order of preference.
   var assignors: [String] {
     configuration.text(ClientKeys.assignors).split(separator: ",")
       .compactMap { Assignor(named: String($0.filter { $0 != " " }))?.rawValue }

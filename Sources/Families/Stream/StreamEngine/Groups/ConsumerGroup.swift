@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// Consumers that share the partitions of their topics, and how far they have read.
+/// A consumer group: the members that share its topics' partitions, and its committed offsets.
 ///
-///     Empty ─ join ─► PreparingRebalance ─ all joined ─► CompletingRebalance ─ shared ─► Stable
+///     Empty ─ join ─► PreparingRebalance ─ all joined ─► CompletingRebalance ─ synced ─► Stable
 ///       ▲                     ▲                                                           │
-///       └─ no member is left ─┴──── a member comes, goes, or is not heard of any more ────┘
+///       └─ no member is left ─┴──────────── a member joins, leaves or times out ──────────┘
 ///
 /// Invariants:
-/// 1. A partition has one owner at most, and one exactly while the group is stable.
-/// 2. The generation grows with every arrangement, and never falls.
+/// 1. A partition has at most one owner, and exactly one while the group is stable.
+/// 2. The generation increases with every rebalance and never decreases.
 ///
 /// **Source:** Kafka's `GroupCoordinator` and `GroupMetadata`; the states have Kafka's names.
 final class ConsumerGroup {
@@ -19,32 +19,34 @@ final class ConsumerGroup {
     case stable = "Stable"
   }
 
-  /// One consumer, as its group knows it.
+  /// The coordinator's state for one member of the group.
   struct Member: Equatable, Sendable {
     var id: String
-    /// The session, or what a driver calls itself.
+    /// The session's name, or the driver's client ID.
     var clientID: String
-    /// A static member's name: it may be away for a while and keeps its partitions.
+    /// The `group.instance.id` of a static member, which keeps its partitions during a short
+    /// absence.
     var instanceID: String?
     var topics: [String]
-    /// The names of those that it knows, the best first.
+    /// The names of the assignors that the member supports, in order of preference.
     var assignors: [String]
     var sessionTimeoutMilliseconds: Int64
-    /// What it reads now.
+    /// The partitions currently assigned to the member.
     var owned: [TopicPartition] = []
-    /// It has joined the arrangement that is under way.
+    /// Whether the member has joined the rebalance in progress.
     var hasJoined = false
-    /// When it was heard of last; nil while it is there.
+    /// The time of the last heartbeat of a member that has stopped; nil while it is alive.
     var lastHeartbeat: Int64?
-    /// When it is taken for stuck unless it polls, or its driver says that it is there; nil for
-    /// never.
+    /// The time by which the member must poll, or its driver must send a heartbeat; nil for no
+    /// limit.
     var pollDeadline: Int64?
-    /// Nil for a session of the prompt, which the group moves by itself.
+    /// The state of a driver member; nil for a prompt session, which the coordinator rebalances
+    /// directly.
     var driver: DriverPart?
 
     var isAlive: Bool { lastHeartbeat == nil }
 
-    /// When the group gives it up.
+    /// The time at which the coordinator evicts the member.
     var deadline: Int64? {
       if let driver { return driver.deadline(pollDeadline, hasJoined: hasJoined) }
       return lastHeartbeat.map { $0 + sessionTimeoutMilliseconds } ?? pollDeadline
@@ -54,19 +56,19 @@ final class ConsumerGroup {
   let name: String
   var state = State.empty
   var generation: Int32 = 0
-  /// What the members share out: `consumer`, or what other programs call their work.
+  /// The group's protocol type: `consumer`, or another type for clients that are not consumers.
   var protocolType = consumerType
-  /// By name: drivers may have others than ``Assignor`` knows.
+  /// The assignor's name. It is a string because drivers may use assignors that ``Assignor`` lacks.
   var assignor = Assignor.range.rawValue
   var leader = ""
-  /// By id.
+  /// The members, sorted by member ID.
   private(set) var members: [Member] = [] {
     didSet { table?.noteMembersChanged(of: self) }
   }
   private(set) var offsets: [TopicPartition: CommittedOffset] = [:]
-  /// The last commits of each partition, oldest first: what a trend is made of.
+  /// The recent commits of each partition, oldest first. Used to compute the lag trend.
   private(set) var progress: [TopicPartition: [CommittedOffset]] = [:]
-  /// Why the arrangement that is under way began.
+  /// The reason for the rebalance in progress.
   var cause = ""
   var history = RebalanceHistory()
 
@@ -84,7 +86,7 @@ final class ConsumerGroup {
 
   private static let commitsKeptMax = 16
 
-  /// Takes notice of a commit; nil forgets the partition.
+  /// Records an offset commit; nil deletes the partition's offset.
   func set(_ offset: CommittedOffset?, of partition: TopicPartition) {
     offsets[partition] = offset
     guard let offset else { return progress[partition] = nil }
@@ -108,7 +110,7 @@ final class ConsumerGroup {
 
   func setMembers(_ members: [Member]) { self.members = members }
 
-  /// The assignor that all members know, and most of them like best.
+  /// The assignor that all members support and that most of them prefer.
   var agreedAssignor: String? {
     let names = Assignor.allCases.map(\.rawValue) + Set(members.flatMap(\.assignors)).sorted()
     let known = names.filter { assignor in
@@ -121,7 +123,8 @@ final class ConsumerGroup {
     }
   }
 
-  /// Members that share the partitions out themselves, as one of them tells the others.
+  /// Whether any member is a driver, in which case the group leader computes the assignment on the
+  /// client.
   var hasDrivers: Bool { members.contains { $0.driver != nil } }
 
   /// The owner of each assigned partition, as an index into ``members``.
@@ -135,7 +138,7 @@ final class ConsumerGroup {
 
   var deadline: Int64? { members.compactMap(\.deadline).min() }
 
-  /// Partitions that the group has read or is to read.
+  /// The partitions that have a committed offset or are assigned to a member.
   var partitions: [TopicPartition] {
     Set(offsets.keys).union(members.flatMap(\.owned)).sorted()
   }

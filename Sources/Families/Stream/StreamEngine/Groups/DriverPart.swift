@@ -1,24 +1,26 @@
 import EngineAPI
 
-/// What a group knows of a member that is a driver: it joins, shares out and leaves by messages.
+/// The coordinator's state for a driver member, which joins, assigns and leaves through protocol
+/// requests.
 struct DriverPart: Equatable, Sendable {
   struct Subscription: Equatable, Sendable {
     var assignor: String
-    /// What it tells whoever shares out by that assignor.
+    /// The subscription metadata that the group leader receives for this assignor.
     var metadata: [UInt8]
   }
 
   var host: String
   var subscriptions: [Subscription]
   var rebalanceTimeoutMilliseconds: Int64
-  /// What it was given, as the leader has written it.
+  /// The member's assignment, as encoded by the group leader.
   var assignment: [UInt8] = []
-  /// It has joined, and waits for the others.
+  /// Whether the member has sent JoinGroup and is waiting for the other members.
   var isJoining = false
-  /// When the others go on without it; nil while nobody waits for it.
+  /// The time at which the rebalance proceeds without this member; nil if no rebalance is waiting
+  /// for it.
   var joinDeadline: Int64?
 
-  /// - Parameter heartbeat: until then it is to say that it is there.
+  /// - Parameter heartbeat: the deadline for the member's next heartbeat.
   func deadline(_ heartbeat: Int64?, hasJoined: Bool) -> Int64? {
     if isJoining { return nil }
     return [heartbeat, hasJoined ? nil : joinDeadline].compactMap { $0 }.min()
@@ -26,7 +28,8 @@ struct DriverPart: Equatable, Sendable {
 }
 
 extension ConsumerGroup.Member {
-  /// Everybody has to join again. Who waits for the others has done so.
+  /// Requires the member to rejoin for a new rebalance. A driver with a pending JoinGroup counts as
+  /// joined.
   mutating func beginJoining(now: Int64) {
     hasJoined = driver?.isJoining ?? false
     guard !hasJoined, let driver else { return }
@@ -41,22 +44,23 @@ extension ConsumerGroup.Member {
     noteHeartbeat(now: now)
   }
 
-  /// The driver has been heard of.
+  /// Records a heartbeat from the driver and extends its session.
   mutating func noteHeartbeat(now: Int64) {
     pollDeadline = now.later(by: sessionTimeoutMilliseconds)
   }
 
-  /// What whoever shares out is told of the member.
+  /// Returns the member's subscription metadata for the group leader.
   func metadata(for assignor: String) -> [UInt8] {
     guard let driver else { return ConsumerProtocol.subscription(to: topics, owning: owned) }
     return driver.subscriptions.first { $0.assignor == assignor }?.metadata ?? []
   }
 
-  /// What the member has got.
+  /// The member's assignment, encoded in the consumer protocol.
   var assignment: [UInt8] { driver?.assignment ?? ConsumerProtocol.assignment(of: owned) }
 }
 
-/// What consumers tell each other through the group, in Kafka's own form.
+/// Kafka's consumer protocol: the subscriptions and assignments that members exchange through the
+/// coordinator.
 ///
 /// **Source:** Kafka's ConsumerProtocolSubscription and ConsumerProtocolAssignment.
 enum ConsumerProtocol {
@@ -82,7 +86,7 @@ enum ConsumerProtocol {
     return writer.bytes
   }
 
-  /// `[{name, partitions}]`, by topic.
+  /// Groups partitions by topic, as `[{name, partitions}]`.
   static func value(of partitions: [TopicPartition]) -> Value {
     .array(
       Dictionary(grouping: partitions, by: \.topic).sorted { $0.key < $1.key }.map { topic, own in
@@ -91,19 +95,19 @@ enum ConsumerProtocol {
       })
   }
 
-  /// The topics that a consumer wants; none if the bytes are of another protocol.
+  /// Decodes the subscribed topics; empty if the bytes belong to another protocol.
   static func topics(in subscription: [UInt8]) -> [String] {
     message(subscription, Self.subscription)?.texts("topics") ?? []
   }
 
-  /// The partitions that a consumer was given; none if the bytes are of another protocol.
+  /// Decodes the assigned partitions; empty if the bytes belong to another protocol.
   static func partitions(in assignment: [UInt8]) -> [TopicPartition] {
     (message(assignment, Self.assignment)?.list("topics") ?? []).flatMap { topic in
       topic.list("partitions").map { TopicPartition(topic.text("name"), $0.partition) }
     }.sorted()
   }
 
-  /// Later versions have more behind what the first has.
+  /// Decodes a message as version 0, which works because later versions only append fields.
   private static func message(_ bytes: [UInt8], _ schema: WireSchema) -> MessageFields? {
     guard bytes.count >= 2 else { return nil }
     var reader = MessageReader(bytes[...], WireForm(version: 0))

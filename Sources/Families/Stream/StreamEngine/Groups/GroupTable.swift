@@ -1,12 +1,12 @@
 import EngineAPI
 import UnicodeText
 
-/// All consumer groups: what `__consumer_offsets` says, and their members.
+/// All consumer groups: the state stored in `__consumer_offsets`, and their members.
 final class GroupTable {
   private(set) var groups: NameTable<ConsumerGroup> = [:]
-  /// Offsets that count once the transaction of a producer is committed.
+  /// Transactional offset commits by producer ID. They take effect when the transaction commits.
   private var pending: [Int64: [(group: String, TopicPartition, CommittedOffset)]] = [:]
-  /// For each topic, the partitions of which each group has an offset.
+  /// The group and partition of each committed offset, indexed by topic.
   private var commits: [String: Set<Commit>] = [:]
   private let deadlines = GroupDeadlines()
   /// Groups whose members have changed since their timers were set.
@@ -18,12 +18,12 @@ final class GroupTable {
     var partition: TopicPartition
   }
 
-  /// By name.
+  /// The groups, sorted by name.
   var sorted: [ConsumerGroup] { groups.sortedValues }
 
   subscript(name: String) -> ConsumerGroup? { groups[name] }
 
-  /// The group of a name, made if need be.
+  /// Returns the named group, creating it if necessary.
   func group(_ name: String) -> ConsumerGroup {
     if let group = groups[name] { return group }
     let group = ConsumerGroup(name: name, table: self)
@@ -31,7 +31,7 @@ final class GroupTable {
     return group
   }
 
-  /// Forgets what the disk has: it is about to be read again.
+  /// Clears all groups before they are reloaded from disk.
   func removeAll() {
     for name in groups.sortedNames { remove(name) }
     pending.removeAll()
@@ -57,19 +57,19 @@ final class GroupTable {
     changed = [:]
   }
 
-  /// When the next member times out.
+  /// The earliest time at which a member times out.
   var deadline: Int64? {
     setTimers()
     return deadlines.first
   }
 
-  /// The groups in which a member has timed out, by name.
+  /// Returns the groups in which a member has timed out, sorted by name.
   func expired(now: Int64) -> [ConsumerGroup] {
     setTimers()
     return deadlines.expired(now: now).compactMap { groups[$0] }
   }
 
-  /// The groups with a member that is subscribed to a topic, by name.
+  /// Returns the groups with a member that is subscribed to a topic, sorted by name.
   func subscribed(to topic: String) -> [ConsumerGroup] {
     withMembers.filter { $0.value.members.contains { $0.topics.contains(topic) } }.sortedValues
   }
@@ -96,12 +96,12 @@ final class GroupTable {
     if commits[partition.topic]?.isEmpty == true { commits[partition.topic] = nil }
   }
 
-  /// Whether an open transaction may move the offset of a group.
+  /// Whether an open transaction has a pending offset commit for the group and partition.
   func isPending(_ partition: TopicPartition, of group: String) -> Bool {
     pending.values.contains { $0.contains { $0.group == group && $0.1 == partition } }
   }
 
-  /// Takes notice of a batch of `__consumer_offsets`.
+  /// Applies a batch of `__consumer_offsets`.
   func note(_ batch: UnsafeRawBufferPointer, _ header: BatchHeader) throws(EngineError) {
     if header.isControl {
       let waiting = pending.removeValue(forKey: header.producerID) ?? []

@@ -2,15 +2,15 @@ import EngineAPI
 
 /// The last rebalances of a group, with the partitions that each one moved. Only views read it.
 ///
-/// An eager rebalance revokes every partition before it assigns any, so the members cannot say what
-/// moved. The history compares each assignment with the previous one instead.
+/// An eager rebalance revokes every partition before it assigns any, so the members' state does not
+/// show which ones moved. The history compares each assignment with the previous one instead.
 struct RebalanceHistory: Equatable, Sendable {
   /// A partition that changed its owner.
   struct Move: Equatable, Sendable {
     var partition: TopicPartition
-    /// Nil if it had no owner.
+    /// The previous owner; nil if the partition had none.
     var from: String?
-    /// Nil if it was revoked and has no new owner yet.
+    /// The new owner; nil if the partition was revoked and has not been reassigned yet.
     var to: String?
   }
 
@@ -19,7 +19,7 @@ struct RebalanceHistory: Equatable, Sendable {
     var generation: Int32
     var milliseconds: Int64
     var cause: String
-    /// The first of them, in the order of the partitions.
+    /// The first moves in partition order, out of ``moveCount`` in total.
     var moves: [Move]
     var moveCount: Int
   }
@@ -33,10 +33,11 @@ struct RebalanceHistory: Equatable, Sendable {
   private static let rebalancesKeptMax = 8
   private static let movesKeptMax = 32
 
-  /// Oldest first.
+  /// The recent rebalances, oldest first.
   private(set) var rebalances: [Rebalance] = []
   private var owners: [TopicPartition: Owner] = [:]
-  /// Revoked by the last rebalance. A cooperative group assigns them in the next one.
+  /// The partitions revoked by the last rebalance. A cooperative group assigns them in the next
+  /// one.
   private var revoked: [TopicPartition: Owner] = [:]
 
   init() {}
@@ -46,7 +47,7 @@ struct RebalanceHistory: Equatable, Sendable {
     (owners[partition] ?? revoked[partition])?.name
   }
 
-  /// Records the assignment that a group has now.
+  /// Records a group's current assignment.
   mutating func record(
     _ members: [ConsumerGroup.Member], generation: Int32, cause: String, at milliseconds: Int64
   ) {

@@ -1,16 +1,16 @@
-/// Shares partitions out evenly, and moves as few of them as that takes.
+/// Computes a balanced assignment that moves as few partitions as possible.
 ///
-///     1. everybody keeps what is still theirs
-///     2. free partitions go to the member with the fewest
-///     3. while one has two more than another, a partition moves, by way of others if need be
+///     1. each member keeps the partitions that it may still own
+///     2. unassigned partitions go to the member with the fewest
+///     3. while one member has two more than another, move a partition, via others if necessary
 ///
-/// **Source:** Kafka's `AbstractStickyAssignor`. **Differs:** step 3 looks for the shortest way
-/// over any number of members, so it ends balanced where Kafka's may stop before.
+/// **Source:** Kafka's `AbstractStickyAssignor`. **Differs:** step 3 searches for the shortest path
+/// over any number of members, so it reaches a balanced assignment where Kafka's may stop early.
 struct StickyAssignment {
   private let members: [Assignor.Member]
   private let subscriptions: [Set<String>]
   private let partitions: [TopicPartition]
-  /// By member.
+  /// The partitions assigned to each member, indexed like `members`.
   private var owned: [[TopicPartition]]
 
   init(_ members: [Assignor.Member], topics: [String], partitionCounts: [String: Int]) {
@@ -42,7 +42,7 @@ struct StickyAssignment {
         owned[index].append(partition)
       }
     }
-    // With the same topics for all, the shares are known from the start.
+    // If all members subscribe to the same topics, each member's quota is known in advance.
     guard Set(subscriptions).count == 1 else { return }
     let (share, extra) = partitions.count.quotientAndRemainder(dividingBy: members.count)
     var extraLeft = extra
@@ -53,7 +53,7 @@ struct StickyAssignment {
     }
   }
 
-  /// Partitions that few may have come first.
+  /// Assigns the unowned partitions, starting with those that have the fewest eligible members.
   private mutating func giveRest() {
     let taken = Set(owned.joined())
     let free = partitions.filter { !taken.contains($0) }
@@ -82,8 +82,8 @@ struct StickyAssignment {
     }
   }
 
-  /// Looks, breadth first, for a member with at least two partitions fewer, and hands one partition
-  /// on along the way there.
+  /// Searches breadth-first for a member with at least two fewer partitions, and shifts one
+  /// partition along each edge of the path.
   private mutating func moveAway(from start: Int) -> Bool {
     var cameFrom: [Int: (member: Int, partition: TopicPartition)] = [:]
     var queue = [start]

@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// The group coordinator: members join and go, and partitions find their owners.
+/// The group coordinator, which manages membership and rebalances.
 ///
-/// A rebalance goes step by step. Mostly all steps are done at once; with the broker's setting
-/// `rebalance.stepped=true` each waits for `group step NAME`:
+/// A rebalance has several steps. By default they all run at once; with the broker setting
+/// `rebalance.stepped=true`, each waits for `group step NAME`:
 ///
-///     1. every member gives its partitions up and joins again   (cooperative: keeps them)
-///     2. the leader shares them out                             generation + 1
-///     3. cooperative: members give up what they have to, and it begins anew for that
+///     1. every member revokes its partitions and rejoins        (cooperative: keeps them)
+///     2. the leader assigns the partitions                      generation + 1
+///     3. cooperative: members revoke the partitions that move, and a second round assigns them
 ///
-/// Sessions of the prompt do their part at once. Drivers do theirs by messages (``GroupMessages``),
-/// and where there are any, one of them leads.
+/// Prompt sessions take their steps immediately. Drivers take theirs through requests
+/// (``GroupMessages``). If the group has drivers, one of them is the leader.
 ///
 /// **Source:** KIP-429 for the cooperative protocol; Kafka's `ConsumerCoordinator`.
 extension StreamEngine {
@@ -19,7 +19,7 @@ extension StreamEngine {
   /// Why a cooperative group rebalances again after its members have revoked partitions.
   static let secondRoundCause = "second cooperative round"
 
-  /// Makes a consumer a member of its group.
+  /// Adds a consumer to its group.
   func join(_ consumer: Consumer, session: StreamSession) throws(EngineError) {
     let group = broker.groups.group(consumer.group)
     if group.members.isEmpty { group.protocolType = ConsumerGroup.consumerType }
@@ -33,7 +33,7 @@ extension StreamEngine {
       sessionTimeoutMilliseconds: configuration.number(ClientKeys.sessionTimeout))
     member.pollDeadline = pollDeadline(of: consumer)
     if let old = group.members.first(where: { $0.instanceID != nil && $0.instanceID == instance }) {
-      // A static member that has been away takes up where it was.
+      // A returning static member resumes with its previous partitions.
       member.owned = old.owned
       group.remove(old.id)
       group.add(member)
@@ -61,7 +61,7 @@ extension StreamEngine {
       "Consumer group \(group.name) already has the configured maximum number of members.")
   }
 
-  /// A name that is free in the group: the session's, and some letters.
+  /// Generates a member ID that is unique in the group: the session name and a random suffix.
   private func memberID(for name: String, in group: ConsumerGroup) -> String {
     while true {
       let id = "\(name)-" + Hexadecimal.text(of: UInt32(truncatingIfNeeded: random.next()))
@@ -74,20 +74,20 @@ extension StreamEngine {
     return interval >= Int64(Int32.max) ? nil : now.later(by: interval)
   }
 
-  /// A consumer ends as it should: it commits and says good-bye.
+  /// Closes a consumer cleanly: auto-commits its offsets and leaves the group.
   func leave(_ consumer: Consumer, isCommitting: Bool = true) throws(EngineError) {
     guard let group = broker.groups[consumer.group], let member = group.member(consumer.memberID)
     else { return }
     if isCommitting, consumer.commitsByItself { try commitPositions(of: consumer) }
     if member.instanceID != nil {
-      // A static member does not say good-bye: it may come back.
+      // A static member does not send LeaveGroup, because it may return.
       return die(consumer)
     }
     group.remove(member.id)
     try beginRebalance(group, "\(member.clientID) left")
   }
 
-  /// A consumer ends without a word.
+  /// Simulates a consumer crash: its heartbeats stop, but it does not leave the group.
   func die(_ consumer: Consumer) {
     guard let group = broker.groups[consumer.group], let index = group.index(of: consumer.memberID)
     else { return }
@@ -95,7 +95,7 @@ extension StreamEngine {
     group.change(index) { $0.lastHeartbeat = now }
   }
 
-  /// Gives up members that have not been heard of for too long.
+  /// Evicts the members that have timed out.
   func removeDeadMembers() throws(EngineError) {
     for group in broker.groups.expired(now: now) {
       let dead = group.members.filter { $0.deadline.map { $0 <= now } == true }
@@ -105,7 +105,7 @@ extension StreamEngine {
     }
   }
 
-  /// Notes that a consumer is there.
+  /// Records a consumer's poll and extends its poll deadline.
   func noteHeartbeat(of consumer: Consumer, in group: ConsumerGroup) {
     guard let index = group.index(of: consumer.memberID) else { return }
     let deadline = pollDeadline(of: consumer)
@@ -124,13 +124,13 @@ extension StreamEngine {
     try resume(group)
   }
 
-  /// Goes on with a rebalance as far as nobody has to be waited for.
+  /// Continues a rebalance until it has to wait for a member.
   func resume(_ group: ConsumerGroup) throws(EngineError) {
     if !isStepped { while try step(group) != nil {} }
   }
 
-  /// Does the next step of a rebalance.
-  /// - Returns: what was done; nil if nothing can be done now.
+  /// Runs the next step of a rebalance.
+  /// - Returns: a description of the step; nil if no step is possible now.
   func step(_ group: ConsumerGroup) throws(EngineError) -> String? {
     switch group.state {
     case .empty, .stable: return nil
@@ -139,7 +139,7 @@ extension StreamEngine {
         !$0.hasJoined && $0.isAlive && $0.driver == nil
       }
       if let next { return try rejoin(next, in: group) }
-      // A dead member is waited for until its time is up, and so is a driver.
+      // Wait for a dead member or a driver until it rejoins or times out.
       if group.members.contains(where: { !$0.hasJoined }) { return nil }
       return try endJoining(group)
     case .completingRebalance:
@@ -158,8 +158,7 @@ extension StreamEngine {
     return "\(member.clientID) revokes \(Self.text(member.owned)) and rejoins"
   }
 
-  /// A consumer loses partitions: what it has read of them is committed first, if it does so by
-  /// itself.
+  /// Revokes partitions from a consumer, first committing their positions if auto-commit is on.
   func revoke(
     _ partitions: [TopicPartition], from member: ConsumerGroup.Member, in group: ConsumerGroup
   ) throws(EngineError) {
@@ -222,7 +221,7 @@ extension StreamEngine {
     return words + "; those that move are revoked now and assigned in the next generation"
   }
 
-  /// Writes a group down, so that its generation never falls.
+  /// Persists a group's metadata, so that its generation never decreases.
   func write(_ group: ConsumerGroup) throws(EngineError) {
     group.history.record(group.members, generation: group.generation, cause: group.cause, at: now)
     var set = ChangeSet()
@@ -240,7 +239,7 @@ extension StreamEngine {
 }
 
 extension ConsumerGroup {
-  /// The members as GroupMetadataValue has them.
+  /// The members, encoded as in GroupMetadataValue.
   fileprivate var encodedMembers: [UInt8] {
     var bytes: [UInt8] = []
     bytes.append(bigEndian: Int32(clamping: members.count))

@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// Reading as a member of a group, and committing.
+/// Polling and offset commits for group consumers.
 extension StreamEngine {
-  /// A record and the partition that it is from.
+  /// A polled record and its partition.
   struct Polled {
     var partition: TopicPartition
     var message: Message
   }
 
-  /// The next records for a consumer.
+  /// Returns the next records for a consumer.
   func poll(_ consumer: Consumer, session: StreamSession, countMax: Int) throws(EngineError)
     -> [Polled]
   {
@@ -27,7 +27,7 @@ extension StreamEngine {
     guard !owned.isEmpty else { return [] }
     try resolvePositions(of: consumer, owned, group)
     var polled: [Polled] = []
-    // A poll that fails must not skip the records that it had read so far.
+    // A failed poll must not skip the records that it has read so far.
     var positions = consumer.positions
     let start = max(0, consumer.turn) % owned.count
     for index in 0..<owned.count where polled.count < countMax {
@@ -47,7 +47,7 @@ extension StreamEngine {
     return state.leader == nil && !state.replicas.isEmpty
   }
 
-  /// A consumer that the group has given up joins again, unless another one has taken its place.
+  /// Rejoins an evicted consumer, unless another one has taken over its `group.instance.id`.
   private func rejoin(_ consumer: Consumer, _ session: StreamSession, _ group: ConsumerGroup)
     throws(EngineError)
   {
@@ -62,7 +62,7 @@ extension StreamEngine {
     try join(consumer, session: session)
   }
 
-  /// Where a consumer begins in partitions that it has not read yet.
+  /// Sets missing positions from the committed offsets, or else from `auto.offset.reset`.
   private func resolvePositions(
     of consumer: Consumer, _ partitions: [TopicPartition], _ group: ConsumerGroup
   ) throws(EngineError) {
@@ -104,7 +104,7 @@ extension StreamEngine {
 
   // MARK: - Committing
 
-  /// Commits what a consumer has read: of some partitions, or of all.
+  /// Commits a consumer's positions for the given partitions, or for all of them.
   func commitPositions(of consumer: Consumer, _ partitions: [TopicPartition]? = nil)
     throws(EngineError)
   {
@@ -116,7 +116,7 @@ extension StreamEngine {
     try commitOffsets(positions.map { ($0.key, $0.value) }, group: consumer.group)
   }
 
-  /// Commits offsets of a group.
+  /// Commits offsets for a group, with the current time and the given metadata.
   func commitOffsets(_ offsets: [(TopicPartition, Int64)], group: String, metadata: String = "")
     throws(EngineError)
   {
@@ -129,7 +129,7 @@ extension StreamEngine {
       }, group: group)
   }
 
-  /// Commits offsets of a group, or forgets them where there are none.
+  /// Commits offsets for a group. A nil offset deletes the commit.
   func commitOffsets(_ offsets: [(TopicPartition, CommittedOffset?)], group: String)
     throws(EngineError)
   {
@@ -150,11 +150,11 @@ extension StreamEngine {
 final class PollWait {
   let session: StreamSession
   let deadline: Int64?
-  /// Tries again; nil if there is still nothing.
+  /// Retries the poll; returns nil if there are still no records.
   let attempt: () throws(EngineError) -> Outcome?
-  /// What it answers when its time is up.
+  /// The outcome to return on timeout.
   let ending: Outcome
-  /// Called when nobody waits for the answer any more.
+  /// Called when the client stops waiting for the result.
   let cancel: () -> Void
 
   init(
@@ -170,7 +170,7 @@ final class PollWait {
 }
 
 extension StreamEngine {
-  /// Tries the polls that wait, as something has come.
+  /// Retries the waiting polls after new records or a rebalance.
   func serveWaits() {
     for wait in waits {
       broker.gateway?.current = wait.session

@@ -1,7 +1,6 @@
 import EngineAPI
 
-/// The members of all groups, and the state that only views use, as bytes: an image of the disk
-/// does not hold them.
+/// Serializes group membership and view-only state, which a disk image does not contain.
 extension StreamEngine {
   var savedGroups: [UInt8] {
     let groups = broker.groups.sorted.filter {
@@ -24,7 +23,7 @@ extension StreamEngine {
     return output
   }
 
-  /// Takes up what ``savedGroups`` gave.
+  /// Restores the state serialized by ``savedGroups``.
   func restoreGroups(_ bytes: [UInt8]) throws(EngineError) {
     let result = bytes.withUnsafeBytes { bytes -> Result<Void, RecordFault> in
       var reader = RecordReader(bytes)

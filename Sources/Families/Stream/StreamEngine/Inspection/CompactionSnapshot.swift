@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// `\view stream.compaction TOPIC/PARTITION`: what compaction would do now.
+/// `\view stream.compaction TOPIC/PARTITION`: the effect that compaction would have now.
 struct CompactionSnapshot: Snapshot {
-  /// Larger partitions are not tried.
+  /// The maximum partition size for which a dry run is made.
   static let sizeBytesMax = 64 << 20
 
   var partition: String
   var policy: String
   var closedSegmentCount: Int
   var activeRecordCount: Int
-  /// What one pass would find, and leave.
+  /// The result of a dry run of one compaction pass.
   var report: LogCleaner.Report
   var dirtyPercent: Int
   var minDirtyPercent: Int

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// A view without an argument, before there is a topic or a group to show.
+/// The placeholder for a view without an argument when no topic or group exists yet.
 struct EmptySnapshot: Snapshot {
   var view: String
   var message: String
-  /// A statement that creates one.
+  /// An example statement that creates the missing topic or group.
   var example: String
 
   func figure() -> Figure {

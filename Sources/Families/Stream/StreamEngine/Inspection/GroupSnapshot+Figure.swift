@@ -19,7 +19,7 @@ extension GroupSnapshot {
         title: "group", subject: group,
         facts: ["generation \(generation)"] + (hasLag ? ["lag \(lag)"] : []) + [state],
         body: .stack([.table(table), .notes(notes)]), claim: claim, keys: keys,
-        // A name such as `a` is also a word of the sentences.
+        // Skip one-letter names, because a name such as `a` also occurs as a word in the text.
         participants: members.prefix(Self.membersShownMax).map(\.session).filter { $0.count > 1 }))
   }
 

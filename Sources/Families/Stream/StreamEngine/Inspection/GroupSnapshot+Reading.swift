@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Takes the snapshot of a group.
+/// Builds the view of a group.
 extension GroupSnapshot {
   init(_ group: ConsumerGroup, _ engine: StreamEngine) throws(EngineError) {
     let now = engine.now
@@ -38,7 +38,7 @@ extension GroupSnapshot {
   {
     let owners = group.owners
     let consumers = group.members.map { engine.consumer($0.id, of: group.name) }
-    // A partition that was revoked before its first commit is still the group's.
+    // A partition that was revoked before its first commit still belongs to the group.
     var names = Set(group.offsets.keys).union(owners.keys)
     for topic in Set(group.members.flatMap(\.topics)) {
       names.formUnion(engine.broker.topics[topic]?.partitions.map(\.name) ?? [])
@@ -97,7 +97,8 @@ extension GroupSnapshot {
     idleCountWithOneMore = max(0, members.count + 1 - busyMax)
   }
 
-  /// A consumer with the default settings begins at the end of what was never committed.
+  /// Predicts a new consumer's first record. With default settings, it starts at the end of any
+  /// partition without a committed offset.
   private static func next(_ group: ConsumerGroup, _ broker: Broker) throws(EngineError)
     -> NextRecord?
   {
@@ -125,7 +126,7 @@ extension GroupSnapshot {
 }
 
 extension JSON {
-  /// A key or a value; nil if it is no text.
+  /// Converts a key or value; nil if it is not valid UTF-8.
   fileprivate init?(payload: [UInt8]?) {
     guard let payload else {
       self = .null

@@ -3,9 +3,9 @@ import EngineAPI
 /// `\view stream.group [NAME]`: the assignment and the lag of a consumer group, and its last
 /// rebalances.
 struct GroupSnapshot: Snapshot {
-  /// Only for these is the log read, to find the age of a record and the trend.
+  /// The maximum number of partitions whose logs are read for the record age and the lag trend.
   static let partitionsShownMax = 16
-  /// A trend is the change of the lag within this time.
+  /// The time window over which the lag trend is measured.
   static let trendMilliseconds: Int64 = 60_000
 
   struct Partition: Equatable, Sendable {
@@ -14,14 +14,14 @@ struct GroupSnapshot: Snapshot {
     var committed: Int64?
     var end: Int64
     var lag: Int64?
-    /// How the lag has changed in the last minute.
+    /// The change in lag over the last minute.
     var trend: Int64?
     /// The age of the record at the committed offset.
     var oldestMilliseconds: Int64?
     var start: Int64
     /// The offset of the consumer's next poll. A driver does not report it.
     var position: Int64?
-    /// The owner before the last rebalance, or before the one in progress, if it was another.
+    /// The partition's owner before the last or current rebalance, if the owner changed.
     var previousConsumer: String?
     /// The index of the consumer in ``members``.
     var member: Int?
@@ -30,12 +30,12 @@ struct GroupSnapshot: Snapshot {
   struct Member: Equatable, Sendable {
     var session: String
     var partitionCount: Int
-    /// When its session times out; nil while it sends heartbeats.
+    /// The time until the member's session times out; nil while it sends heartbeats.
     var goneInMilliseconds: Int64?
     var isLeader: Bool
-    /// The rebalance in progress waits for it.
+    /// Whether the rebalance in progress is waiting for this member.
     var mustRejoin: Bool
-    /// It is a client of `loupe serve`, and not a session of the prompt.
+    /// Whether the member is a client of `loupe serve` rather than a prompt session.
     var isDriver: Bool
   }
 
@@ -50,7 +50,7 @@ struct GroupSnapshot: Snapshot {
     var generation: Int32
     var ageMilliseconds: Int64
     var cause: String
-    /// The first of ``moveCount``.
+    /// The first moves, out of ``moveCount`` in total.
     var moves: [RebalanceHistory.Move]
     var moveCount: Int
   }
@@ -63,22 +63,22 @@ struct GroupSnapshot: Snapshot {
   var members: [Member]
   /// ``history`` as text.
   var rebalances: [String]
-  /// Topics that all members have in common; nil if they differ.
+  /// The topics that every member subscribes to; nil if the subscriptions differ.
   var commonTopics: [String]?
-  /// What the next consumer gets first, in a group without members: its topic, and the record as a
-  /// poll returns it.
+  /// For a group without members, the first record that a new consumer would receive, with its
+  /// topic.
   var next: NextRecord?
-  /// Members without a partition, if one more joined.
+  /// The number of members that would have no partition if one more joined.
   var idleCountWithOneMore: Int?
   var idleMembers: Int
   var hasDrivers: Bool
-  /// Oldest first.
+  /// The recent rebalances, oldest first.
   var history: [Rebalance]
   /// Why the rebalance in progress began; nil if there is none.
   var pendingCause: String?
   /// The topics that a new member would subscribe to.
   var topics: [String]
-  /// Rebalances wait for `group step`.
+  /// Whether rebalances wait for `group step`.
   var isStepped: Bool
 
   static func duration(_ milliseconds: Int64) -> String {
@@ -90,7 +90,7 @@ struct GroupSnapshot: Snapshot {
     }
   }
 
-  /// The group's name as a statement needs it.
+  /// The group's name, quoted for use in a statement.
   var quotedName: String {
     guard group.isEmpty || !group.allSatisfy(StreamTopic.isNameLetter) else { return group }
     return "'" + group.map { $0 == "'" ? #"'\''"# : String($0) }.joined() + "'"
@@ -105,7 +105,8 @@ struct GroupSnapshot: Snapshot {
 }
 
 extension GroupSnapshot {
-  /// Drivers are in no copy of the broker, so nothing can be tested where they take part.
+  /// Copies of the broker do not include drivers, so a claim about a group with drivers cannot be
+  /// tested.
   var claim: Claim? {
     if hasDrivers { return rebalanceClaim }
     return timeoutClaim ?? rebalanceClaim ?? uncommittedClaim ?? resumeClaim ?? scalingClaim

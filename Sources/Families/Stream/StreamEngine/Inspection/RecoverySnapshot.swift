@@ -1,12 +1,12 @@
 import EngineAPI
 import Storage
 
-/// What opening found on the disk.
+/// The result of crash recovery when the broker was opened.
 struct RecoverySnapshot: Snapshot {
   var checkpointFile: String?
   var log = LogRecovery()
   var topicCount = 0
-  /// In all partitions, internal ones too.
+  /// The number of records in all partitions, including internal ones.
   var recordCount = 0
 
   func figure() -> Figure {
@@ -21,6 +21,6 @@ struct RecoverySnapshot: Snapshot {
         body: .stack(lines.map { .text($0) }), claim: claim))
   }
 
-  /// Seen once: what was torn is gone.
+  /// An observation that cannot be repeated, because recovery discards the torn tail.
   var claim: Claim? { Claim(log.tailSummary, .observation) }
 }

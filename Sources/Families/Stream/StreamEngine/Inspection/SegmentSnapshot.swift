@@ -1,11 +1,11 @@
 import DateTime
 import EngineAPI
 
-/// `\view stream.segment FILE [OFFSET]`: one batch of a segment, to its bytes.
+/// `\view stream.segment FILE [OFFSET]`: the byte layout of one batch in a segment.
 struct SegmentSnapshot: Snapshot {
   static let recordBytesShownMax = 48
 
-  /// Some bytes, and what they mean.
+  /// A byte range of the batch and its meaning.
   struct Field: Equatable, Sendable {
     var position: Int
     var bytes: [UInt8]
@@ -28,7 +28,7 @@ struct SegmentSnapshot: Snapshot {
         claim: claim))
   }
 
-  /// What a reader can leave out.
+  /// Explains that the broker can serve a batch without decoding its records.
   var claim: Claim? {
     guard !fields.isEmpty else { return nil }
     return Claim(
@@ -39,7 +39,7 @@ struct SegmentSnapshot: Snapshot {
 }
 
 extension SegmentSnapshot {
-  /// - Parameter offset: of a record in the batch that is shown; nil for the first batch.
+  /// - Parameter offset: an offset within the batch to show; nil for the first batch.
   init(_ log: PartitionLog, segment number: Int, offset: Int64?) throws(EngineError) {
     let segment = log.segments[number]
     file = segment.fileName

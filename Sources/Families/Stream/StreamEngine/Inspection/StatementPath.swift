@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// What the last statement of a session did, kept as it is cheapest; `\why` puts it into words.
+/// A compact trace of a session's last statement, which `\why` renders as text.
 enum StatementPath {
   case produced(
     TopicPartition, offset: Int64, key: [UInt8]?, isChosen: Bool, acks: String, partitionCount: Int)
@@ -14,9 +14,9 @@ enum StatementPath {
   /// The statement wrote nothing to the WAL.
   case unlogged
   case compacted(TopicPartition, LogCleaner.Report)
-  /// What it changed is the newest record of the broker's log.
+  /// The statement's changes are in this WAL record, the newest one.
   case logged(RecordRing.Entry)
-  /// What it sent to the leaders and the controller of a cluster.
+  /// The writes that the statement sent to a cluster's leaders and controller.
   case replicated(StatementEffects)
 
   /// The offsets of a partition that a read could return.
@@ -190,7 +190,7 @@ enum StatementPath {
       : "its topics do not exist"
   }
 
-  /// Why a poll returned no record of a partition.
+  /// Explains why a poll returned no records from a partition.
   private static func emptiness(
     of partition: TopicPartition, _ consumer: Consumer, _ group: ConsumerGroup, _ broker: Broker
   ) -> String {
@@ -235,7 +235,7 @@ enum StatementPath {
   }
 }
 
-/// `\why` of the stream family.
+/// The `\why` view of the stream family.
 struct PathSnapshot: Snapshot {
   var title: String
   var steps: [String]

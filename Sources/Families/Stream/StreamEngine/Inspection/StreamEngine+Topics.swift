@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// What `\view` shows of the stream engine.
+/// The stream engine's views for `\view`.
 extension StreamEngine {
   var topics: [Topic] {
     [

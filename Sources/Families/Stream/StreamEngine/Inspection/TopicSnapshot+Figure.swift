@@ -8,9 +8,9 @@ import EngineAPI
 extension TopicSnapshot {
   private static let partitionsShownMax = 12
   private static let groupsShownMax = 3
-  /// Older segments are drawn as one.
+  /// The number of segments drawn individually; older ones are merged into one.
   private static let segmentsShownMax = 8
-  /// So that the first record does not fill the bar.
+  /// The minimum scale of a bar, so that the first record does not fill it.
   private static let offsetsShownMin: Int64 = 10
 
   func figure() -> Figure {

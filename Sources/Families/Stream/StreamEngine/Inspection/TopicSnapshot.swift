@@ -43,7 +43,8 @@ struct TopicSnapshot: Snapshot {
   var lastKey: String?
   var lastKeyPartition: Int?
 
-  /// Lost records come before the next offset.
+  /// Reports records that a group lost to retention if there are any, and otherwise the next
+  /// offset.
   var claim: Claim? {
     guard !isInternal, partitions.indices.contains(lastPartition) else { return nil }
     if let reader = readers.first(where: { $0.committed < partitions[$0.partition].start }) {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `\view stream.transactions`: which transactions are open, and which readers wait for them.
+/// `\view stream.transactions`: the open transactions and the readers that they block.
 struct TransactionsSnapshot: Snapshot {
   static let shownMax = 8
 
@@ -13,7 +13,7 @@ struct TransactionsSnapshot: Snapshot {
     var abortedInMilliseconds: Int64?
   }
 
-  /// A partition that readers of committed records don't see all of.
+  /// A partition where an open transaction hides records from `read_committed` consumers.
   struct Held: Equatable, Sendable {
     var partition: String
     var stable: Int64

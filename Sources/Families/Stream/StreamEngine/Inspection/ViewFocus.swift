@@ -4,7 +4,7 @@ import EngineAPI
 struct ViewFocus: Equatable, Sendable {
   private(set) var topicNumber: Int?
   private(set) var group: String?
-  /// The group was used after the topic, so the topic view follows the group.
+  /// Whether the group was used after the topic, in which case the topic view follows the group.
   private(set) var isGroupNewer = false
   /// The partition of the topic that was written last.
   private(set) var partition = 0

@@ -32,7 +32,7 @@ struct ConsoleProperties {
   func bytes(_ name: String) -> [UInt8]? { values[name].map { Array($0.utf8) } }
 }
 
-/// How `kafka-console-producer` reads a record from a line.
+/// Parses a line into a record, as `kafka-console-producer` does.
 ///
 /// **Source:** Kafka 3.7, `ConsoleProducer.LineMessageReader`.
 struct ConsoleReader {
@@ -76,7 +76,8 @@ struct ConsoleReader {
     bytes == properties.bytes("null.marker") ? nil : bytes
   }
 
-  /// Removes and returns the part before a separator; nil if `ignore.error` lets it be missing.
+  /// Removes and returns the part before a separator; nil if the separator is missing and
+  /// `ignore.error` is set.
   private func take(
     _ what: String, before property: String, _ usual: String, from line: inout [UInt8]
   )
@@ -105,7 +106,7 @@ struct ConsoleReader {
   }
 }
 
-/// How `kafka-console-consumer` prints a record.
+/// Formats a record as `kafka-console-consumer` prints it.
 ///
 /// **Source:** Kafka 3.7, `DefaultMessageFormatter`.
 struct ConsoleFormat {

@@ -3,7 +3,7 @@ import EngineAPI
 /// The tools that describe and administer a cluster. An option that names a JSON file takes the
 /// JSON itself, because an engine reads no files.
 extension KafkaCLI {
-  /// The metadata that the session's broker knows, which can lag behind the controller's.
+  /// The metadata on the session's broker, which can lag the controller's.
   var visibleMetadata: ClusterMetadata {
     broker.gateway?.metadata(for: session) ?? session.metadata
   }
@@ -72,7 +72,7 @@ extension KafkaCLI {
     return lines
   }
 
-  /// The list under a key of the JSON that an option holds.
+  /// Returns the array under `key` in an option's JSON value.
   func list(_ key: String, in option: String) throws(EngineError) -> [JSON] {
     guard let json = try? JSON(parsing: Array(try options.required(option).utf8)),
       case .array(let items)? = json[key]

@@ -45,7 +45,7 @@ extension KafkaCLI {
     }
   }
 
-  /// Outside a cluster, any broker ID names this broker, as any `--bootstrap-server` does.
+  /// Outside a cluster, any broker ID refers to this broker, as does any `--bootstrap-server`.
   private func node(named name: String) throws(EngineError) -> Int {
     let own = session.replicaPlaces.leader - 1
     return broker.gateway == nil && Int32(name) != nil ? own : try session.node(named: name) ?? own
@@ -80,7 +80,7 @@ extension KafkaCLI {
     }
   }
 
-  /// `--add-config a=b,c=[d,e] --delete-config f`
+  /// Parses `--add-config a=b,c=[d,e] --delete-config f` into setting arguments.
   private func changedSettings() -> [String] {
     var settings: [String] = []
     for text in options.all("--add-config") {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The console tools, and `kafka-consumer-groups`.
+/// The console producer and consumer, and `kafka-consumer-groups`.
 extension KafkaCLI {
   /// Client settings that only affect the connection, or how long a client waits and retries.
   private static let connectionSettings = [
@@ -109,7 +109,7 @@ extension KafkaCLI {
     return try ConsoleFormat(properties)
   }
 
-  /// `--consumer-property`, together with the options that stand for a setting.
+  /// Returns the `--consumer-property` settings, plus the options that are shorthand for a setting.
   private func consumerSettings() throws(EngineError) -> [String: String] {
     var settings = try options.pairs("--consumer-property")
     let names: KeyValuePairs<String, String> = [
@@ -186,7 +186,7 @@ extension KafkaCLI {
       renamed("--topic", to: "topic")
       + ToolSyntax.resetTargets.flatMap { renamed($0, to: String($0.dropFirst(2))) }
     let isOneGroup = Set(options.all("--group")).count == 1
-    // The dry run finds a group that cannot be reset before another one has changed.
+    // A dry run detects a group that cannot be reset before any group is changed.
     var plan: [Record] = []
     for name in names {
       let outcome = try run("group.reset-offsets", on: name, arguments + ["dry-run"])
@@ -295,7 +295,7 @@ extension KafkaCLI {
 }
 
 extension StreamSession {
-  /// Sends records to a topic, each to the partition of its key, all in one step.
+  /// Sends records to a topic atomically, partitioned by key unless `partition` is given.
   func send(
     _ messages: [Message], to name: String, _ settings: [String: String] = [:],
     partition: Int? = nil

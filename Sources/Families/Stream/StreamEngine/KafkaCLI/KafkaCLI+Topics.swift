@@ -42,7 +42,7 @@ extension KafkaCLI {
       matching: pattern, broker.topics[pattern] != nil, mustExist: !options.has("--if-exists"))
     guard !topics.isEmpty else { return .tag("", notices: ["there is no topic '\(pattern)'"]) }
     let isDeleting = options.action == "--delete"
-    // A topic that cannot change must fail the line before another one has changed.
+    // Validate all topics first, so that the command fails before any topic is changed.
     for topic in topics {
       if isDeleting { try session.engine.checkDeletion(of: topic) }
       if let count = try options.number("--partitions") { try topic.checkGrowth(to: count) }
@@ -68,7 +68,8 @@ extension KafkaCLI {
     return settings
   }
 
-  /// The topic of a name, or else those that match it as a regular expression; all for nil.
+  /// Returns the topic with this name, or else the topics that match it as a regular expression;
+  /// all topics for nil.
   func topics(matching pattern: String?, _ includesInternal: Bool, mustExist: Bool = false)
     throws(EngineError) -> [StreamTopic]
   {
@@ -151,7 +152,8 @@ extension KafkaCLI {
     return selected.sorted().compactMap(broker.existingPartition)
   }
 
-  /// `2`, `1-3`, `1-` or `-3`, where the upper bound is excluded. An empty text selects all.
+  /// Parses `2`, `1-3`, `1-` or `-3`, with an exclusive upper bound. An empty string selects all
+  /// partitions.
   private static func partitionRange(_ text: Substring) throws(EngineError) -> Range<Int> {
     let sides = text.split(separator: "-", maxSplits: 1, omittingEmptySubsequences: false)
     let numbers = sides.map { UInt32($0).map { Int($0) } }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What the tools do, by commands of this shell, and in the words that the tools print.
+/// Implements the tools with Loupe's commands, and prints the results in each tool's format.
 extension KafkaCLILine {
   func run(in session: StreamSession) throws(EngineError) -> Outcome {
     let shell = KafkaCLI(session: session, options: options, input: input)
@@ -25,7 +25,7 @@ extension KafkaCLILine {
   }
 }
 
-/// Runs what a tool was asked for.
+/// Executes one invocation of a Kafka command-line tool.
 struct KafkaCLI {
   let session: StreamSession
   let options: KafkaCLIOptions
@@ -37,8 +37,8 @@ struct KafkaCLI {
     .kafka("UnsupportedOperationException", .unsupported, message, hint: hint)
   }
 
-  /// Runs a command of this shell.
-  /// - Parameter name: of a topic or a group. It is never read as an option.
+  /// Runs one of Loupe's stream commands.
+  /// - Parameter name: a topic or group name, which is never parsed as an option.
   func run(_ command: String, on name: String? = nil, _ arguments: [String] = [])
     throws(EngineError) -> Outcome
   {
@@ -47,7 +47,7 @@ struct KafkaCLI {
       [Word(bytes: Array(command.utf8))] + subject + arguments.map { Word(bytes: Array($0.utf8)) })
   }
 
-  /// An option of the tool, if it is given, as an option of a command of this shell.
+  /// Translates a tool's option, if given, to an option of a Loupe command.
   func renamed(_ option: String, to name: String) -> [String] {
     options.all(option).map { $0.isEmpty ? name : "\(name)=\($0)" }
   }
@@ -56,7 +56,7 @@ struct KafkaCLI {
     .rows(LineRows(lines, notices: notices))
   }
 
-  /// Says that a file of client settings was not read.
+  /// Notices that a client configuration file was not read.
   var fileNotices: [String] {
     ["--producer.config", "--consumer.config", "-F"].filter(options.has).map {
       "the \($0) file is not read, so its settings have no effect"
@@ -76,7 +76,7 @@ struct KafkaCLI {
     }
   }
 
-  /// `--files /var/kafka/orders-0/00000000000000000000.log`
+  /// Runs `kafka-dump-log --files /var/kafka/orders-0/00000000000000000000.log`.
   func dumpLog() throws(EngineError) -> Outcome {
     let files = try options.required("--files")
     guard !files.contains(",") else { throw Self.unsupported("Option --files takes one file here") }

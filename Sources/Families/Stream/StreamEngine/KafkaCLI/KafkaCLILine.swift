@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A line as it is typed to Kafka's own tools, or to kcat: it does here what it does there.
+/// A command line for one of Kafka's own tools or for kcat, which Loupe runs with the same effect.
 ///
 ///     docker exec -it broker  bin/kafka-topics.sh --create --topic orders  \
 ///     ──────────────────────  ──────────────────  ──────────────────────
@@ -12,7 +12,7 @@ import EngineAPI
 struct KafkaCLILine {
   let tool: Tool
   let options: KafkaCLIOptions
-  /// What the tool reads from its standard input, line by line.
+  /// The tool's standard input, split into lines.
   let input: [[UInt8]]
 
   enum Tool: String, CaseIterable {
@@ -36,17 +36,17 @@ struct KafkaCLILine {
 
     var isKcat: Bool { self == .kcat || self == .kafkacat }
 
-    /// The tool of a word: `/opt/kafka/bin/kafka-topics.sh`.
+    /// Recognizes a tool by its name or path, such as `/opt/kafka/bin/kafka-topics.sh`.
     init?(_ word: String) {
       let name = word.split(separator: "/").last.map(String.init) ?? word
       self.init(rawValue: name.replacingSuffix(".sh", with: ""))
     }
   }
 
-  /// Words that may stand in front of a tool.
+  /// Shell prompts and wrapper commands that may precede a tool's name.
   private static let runners: Set<String> = ["$", "%", ">", "sudo", "docker", "podman", "kubectl"]
 
-  /// - Returns: nil for a line that is none of a tool.
+  /// - Returns: nil if the line does not invoke a tool.
   init?(_ text: [UInt8]) throws(EngineError) {
     guard Self.mayBePasted(text[...]) else { return nil }
     let end = Self.endOfCommand(text[...])
@@ -90,7 +90,7 @@ struct KafkaCLILine {
     return Array(arguments.dropFirst())
   }
 
-  /// A quick look: most lines are commands of this shell.
+  /// A cheap prefilter for tool names, because most lines are Loupe's own commands.
   private static func mayBePasted(_ text: ArraySlice<UInt8>) -> Bool {
     var rest = text.prefix(400)
     while let place = rest.firstIndex(of: UInt8(ascii: "k")) {
@@ -110,7 +110,7 @@ struct KafkaCLILine {
     return place == 0 || runners.contains(words[0].text) ? place : nil
   }
 
-  /// What `echo`, `printf` and `seq` print.
+  /// Emulates the output of `echo`, `printf` and `seq`.
   private static func output(of words: ArraySlice<Word>) throws(EngineError) -> [[UInt8]] {
     let arguments = words.dropFirst().filter { !["-e", "-n"].contains($0.text) || $0.isQuoted }
     switch words.first?.text {
@@ -133,7 +133,7 @@ struct KafkaCLILine {
     }
   }
 
-  /// `\n` in quotes is for `echo` to read.
+  /// Expands `\n` escapes to newlines, as `echo` does.
   private static func lineFeeds(in text: [UInt8]) -> [UInt8] {
     var output: [UInt8] = []
     var rest = text[...]
@@ -148,9 +148,9 @@ struct KafkaCLILine {
     return output
   }
 
-  // MARK: - Messages that follow
+  // MARK: - Message input
 
-  /// Whether the lines behind a command are messages for it.
+  /// Whether the command reads the following lines as messages.
   static func readsMessages(_ text: ArraySlice<UInt8>) -> Bool {
     guard mayBePasted(text) else { return false }
     let line = text[..<endOfCommand(text)]
@@ -165,7 +165,7 @@ struct KafkaCLILine {
     }
   }
 
-  /// What ends the messages behind `<<EOF`.
+  /// Returns the delimiter of a here-document such as `<<EOF`; nil if there is none.
   static func endMark(of line: ArraySlice<UInt8>) -> [UInt8]? {
     let words = line.split { ASCII.isSpace($0) }
     guard let index = words.firstIndex(where: { $0.starts(with: "<<".utf8) }) else { return nil }
@@ -174,7 +174,7 @@ struct KafkaCLILine {
     return mark.filter { $0 != UInt8(ascii: "'") && $0 != UInt8(ascii: "\"") }
   }
 
-  /// Behind the command's own line; a backslash at its end makes it longer.
+  /// Returns the offset after the command's line. A trailing backslash continues the line.
   private static func endOfCommand(_ text: ArraySlice<UInt8>) -> Int {
     var place = text.startIndex
     while place < text.endIndex {

@@ -12,7 +12,7 @@ struct KafkaCLIOptions {
   /// Arguments that belong to no option.
   private(set) var words: [String] = []
 
-  /// - Parameter usual: the action of a line that names none.
+  /// - Parameter usual: the default action for a line that specifies none.
   /// - Throws: for any option that would not be honored.
   init(_ all: [String], for tool: KafkaCLILine.Tool, default usual: String? = nil)
     throws(EngineError)
@@ -49,7 +49,7 @@ struct KafkaCLIOptions {
     action = try syntax.action(of: self, default: usual)
   }
 
-  /// `-Ceq`, `-torders`
+  /// Parses combined short options such as `-Ceq` or `-torders`.
   private mutating func addLetters(
     _ word: Substring, _ syntax: ToolSyntax, _ rest: inout ArraySlice<String>
   ) throws(EngineError) {
@@ -83,7 +83,7 @@ struct KafkaCLIOptions {
 
   func has(_ name: String) -> Bool { values[name] != nil }
 
-  /// All values of an option that may be repeated.
+  /// Returns all values of a repeatable option.
   func all(_ name: String) -> [String] { values[name] ?? [] }
 
   /// The value of an option that must be given.

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A line of kcat (once kafkacat): `-C`, `-P`, `-L`, `-Q`, and what they print.
+/// Runs a kcat (formerly kafkacat) command line in `-C`, `-P`, `-L` or `-Q` mode.
 ///
 /// **Source:** kcat's manual page, version 1.7.
 struct KcatLine {
@@ -50,7 +50,7 @@ struct KcatLine {
     }
   }
 
-  // MARK: - Writing
+  // MARK: - Producing
 
   private func produce() throws(EngineError) -> Outcome {
     if value("l") != nil {
@@ -83,7 +83,7 @@ struct KcatLine {
     return .tag("", notices: shell.fileNotices)
   }
 
-  // MARK: - Reading
+  // MARK: - Consuming
 
   private func consume() throws(EngineError) -> Outcome {
     let broker = session.engine.broker
@@ -127,7 +127,7 @@ struct KcatLine {
     return .rows(LineRows(feed, notices: shell.fileNotices, line))
   }
 
-  /// What is printed for a missing key or value.
+  /// The text printed for a null key or value.
   private var null: [UInt8] { has("Z") ? Array("NULL".utf8) : [] }
 
   private func line(_ polled: StreamEngine.Polled) -> [UInt8] {
@@ -150,7 +150,8 @@ struct KcatLine {
     return formatted(format, polled)
   }
 
-  /// `%t [%p] at offset %o: key %k: %s\n`; the line's own end is not repeated.
+  /// Applies a format such as `%t [%p] at offset %o: key %k: %s\n`, without duplicating the final
+  /// newline.
   private func formatted(_ format: String, _ polled: StreamEngine.Polled) -> [UInt8] {
     let message = polled.message
     var output: [UInt8] = []
@@ -183,7 +184,7 @@ struct KcatLine {
     return output
   }
 
-  // MARK: - Looking
+  // MARK: - Metadata and offset queries
 
   private func list() throws(EngineError) -> Outcome {
     let broker = session.engine.broker
@@ -193,7 +194,7 @@ struct KcatLine {
     return shell.lines(shell.listing(of: topics))
   }
 
-  /// `-Q -t topic:partition:time`
+  /// Runs `-Q -t topic:partition:time`, which looks up an offset by timestamp.
   private func query() throws(EngineError) -> Outcome {
     let parts = try topicName().split(separator: ":").map(String.init)
     guard parts.count == 3, let partition = Int(parts[1]), let time = Int64(parts[2]) else {

@@ -24,7 +24,8 @@ extension KafkaCLILine.Tool {
 }
 
 extension ToolSyntax {
-  /// Where a broker is and how to log in to it. A pasted line always runs against this engine.
+  /// Connection and authentication options. They are ignored, because a line always runs against
+  /// this engine.
   private static let connection =
     "--bootstrap-server=* --broker-list=* --zookeeper=* --bootstrap-controller=* --command-config= "
 
@@ -157,7 +158,7 @@ extension ToolSyntax {
       """)
 
   fileprivate static let consumerTest = ToolSyntax(
-    // Kafka itself ignores the counts of threads.
+    // Kafka itself ignores the thread counts.
     common: connection + """
       --topic= --messages= --num-records= --consumer.config= --timeout= --threads=
       --num-fetch-threads= --socket-buffer-size=

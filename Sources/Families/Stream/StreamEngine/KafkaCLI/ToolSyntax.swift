@@ -32,18 +32,18 @@ struct ToolSyntax: Sendable {
     }
   }
 
-  /// The options of every tool that print something about it and run nothing else.
+  /// The options that print information about any tool and run nothing else.
   static let inquiries = ["--help", "--version"]
 
   private let actions: [(action: Option, options: [Option])]
   private let common: [Option]
   /// Options of the real tool that are not implemented.
   private let unsupported: [Option]
-  /// Groups of options of which a line may have only one.
+  /// Groups of mutually exclusive options.
   private let exclusive: [[String]]
 
   /// - Parameters:
-  ///   - actions: each with the options that apply only to it.
+  ///   - actions: each action, with the options that apply only to it.
   ///   - common: options that apply to every action.
   init(
     actions: KeyValuePairs<String, String> = [:], common: String, unsupported: String = "",

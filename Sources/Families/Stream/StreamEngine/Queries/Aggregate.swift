@@ -1,29 +1,28 @@
 import EngineAPI
 
-/// What a function of many rows has put together so far: a few values, so that it can be written
-/// down.
+/// An aggregate function. Its state is a short list of values, so that it can be persisted.
 ///
 /// | function | values |
 /// | --- | --- |
 /// | `COUNT` | the count |
 /// | `SUM`, `MIN`, `MAX`, `LATEST_BY_OFFSET`, `EARLIEST_BY_OFFSET` | the value |
 /// | `AVG` | sum, count |
-/// | `HISTOGRAM` | a value and its count, in turns |
+/// | `HISTOGRAM` | alternating values and their counts |
 /// | `COLLECT_LIST`, `COLLECT_SET`, `COUNT_DISTINCT`, `TOPK`, `TOPKDISTINCT` | the values |
 struct Aggregate: Equatable, Sendable {
   static let names: Set<String> = [
     "COUNT", "COUNT_DISTINCT", "SUM", "AVG", "MIN", "MAX", "LATEST_BY_OFFSET",
     "EARLIEST_BY_OFFSET", "HISTOGRAM", "COLLECT_LIST", "COLLECT_SET", "TOPK", "TOPKDISTINCT",
   ]
-  /// Lists grow no further, as in ksqlDB.
+  /// The maximum size of a collected list, as in ksqlDB.
   static let listCountMax = 1_000
 
   typealias State = [QueryValue]
 
   var name: String
-  /// Nil for `COUNT(*)`.
+  /// The aggregated expression; nil for `COUNT(*)`.
   var argument: QueryExpression?
-  /// How many `TOPK` keeps.
+  /// The number of values that `TOPK` keeps.
   var countMax = 0
 
   var initial: State { name == "COUNT" ? [.integer(0)] : [] }
@@ -84,7 +83,7 @@ struct Aggregate: Equatable, Sendable {
     if state.count > countMax { state.removeLast() }
   }
 
-  /// Joins what a later window has put together.
+  /// Merges the state of a later window into `state`.
   func merge(_ other: State, into state: inout State) {
     switch name {
     case "COUNT", "SUM": for value in other { Self.add(value, to: &state) }
@@ -123,7 +122,7 @@ struct Aggregate: Equatable, Sendable {
     switch name {
     case "COUNT", "COUNT_DISTINCT": .bigint
     case "AVG": .double
-    // **Differs:** ksqlDB's sum of INTEGER is one, and may run over.
+    // **Differs:** in ksqlDB the sum of INTEGER values is an INTEGER and can overflow.
     case "SUM": argument == .integer ? .bigint : argument ?? .bigint
     case "HISTOGRAM": .map(.bigint)
     case "COLLECT_LIST", "COLLECT_SET", "TOPK", "TOPKDISTINCT": .array(argument ?? .text)
@@ -133,7 +132,7 @@ struct Aggregate: Equatable, Sendable {
 }
 
 extension Aggregate {
-  /// Finds the names in an aggregate as it is written.
+  /// Binds the column names in a parsed aggregate call.
   init(_ expression: QueryExpression, _ scope: QueryScope) throws(EngineError) {
     guard case .call(let name, let arguments) = expression else {
       throw .query("an aggregate is a function")

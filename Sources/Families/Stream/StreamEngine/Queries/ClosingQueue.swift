@@ -2,8 +2,8 @@ import Containers
 
 /// The open windows of a query, ordered by the stream time at which they close.
 ///
-/// A session closes later with each record. Its entry stays where it is, so the caller must check
-/// each window that it takes out, and add it again if it is still open.
+/// Each record postpones a session window's close, but its entry is not moved. The caller must
+/// check each window that it pops, and add it again if it is still open.
 struct ClosingQueue {
   private struct Entry {
     var time: Int64
@@ -24,7 +24,7 @@ struct ClosingQueue {
     heap.insert(Entry(time: time, key: key))
   }
 
-  /// Takes out a window that may be closed at a time.
+  /// Removes and returns a window whose scheduled close is at or before `time`.
   mutating func pop(dueAt time: Int64) -> QueryPipeline.GroupKey? {
     while let entry = heap.first, entry.time <= time {
       heap.remove(at: 0)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Working out expressions whose names have become slots.
+/// Evaluates expressions whose column names have been bound to slots.
 extension QueryExpression {
   func value(_ row: [QueryValue], _ meter: QueryMeter) -> QueryValue {
     switch self {
@@ -42,7 +42,7 @@ extension QueryExpression {
   private static func element(_ index: QueryValue, of value: QueryValue) -> QueryValue {
     switch (value, index) {
     case (.nested(.array(let elements)), .integer(let number)):
-      // From 1; negative ones count from the end.
+      // Indices start at 1; negative indices count from the end.
       let place = number > 0 ? number - 1 : Int64(elements.count) + number
       guard number != 0, place >= 0, place < Int64(elements.count) else { return .null }
       return QueryValue(elements[Int(place)])
@@ -119,11 +119,12 @@ extension QueryExpression {
   }
 }
 
-/// `%` stands for any letters, `_` for one.
+/// Matches SQL `LIKE` patterns: `%` matches any sequence of characters, and `_` matches one.
 enum LikePattern {
   static func matches(_ text: [UInt8], _ pattern: [UInt8], _ meter: QueryMeter) -> Bool {
     var (place, next) = (0, 0)
-    // Where to go back to: behind the last `%`, and how much of the text that has taken.
+    // The backtracking point: the pattern index after the last `%`, and the text index that it has
+    // reached.
     var back: (pattern: Int, text: Int)?
     while place < text.count {
       if next < pattern.count, pattern[next] == UInt8(ascii: "%") {

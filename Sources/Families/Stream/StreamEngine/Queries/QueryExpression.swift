@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// An expression as it is written.
+/// The syntax tree of an expression.
 indirect enum QueryExpression: Equatable, Sendable {
   case literal(QueryValue)
-  /// - Parameter source: the name or alias in front of the dot.
+  /// - Parameter source: the qualifier before the dot, a source name or an alias.
   case column(source: String?, name: String)
-  /// A value of the row that the expression is worked out for: what names become.
+  /// An index into the input row. Binding replaces column names with slots.
   case slot(Int)
   case call(String, [QueryExpression])
   case unary(String, QueryExpression)
@@ -15,9 +15,9 @@ indirect enum QueryExpression: Equatable, Sendable {
   case between(QueryExpression, QueryExpression, QueryExpression, isNegated: Bool)
   case choice([(condition: QueryExpression, value: QueryExpression)], otherwise: QueryExpression?)
   case cast(QueryExpression, QueryType)
-  /// `a->b`
+  /// Struct field access: `a->b`.
   case field(QueryExpression, String)
-  /// `a[1]`; arrays are counted from 1, maps have names.
+  /// A subscript such as `a[1]`. Arrays are 1-based, and maps are indexed by key.
   case element(QueryExpression, QueryExpression)
 
   static func == (a: QueryExpression, b: QueryExpression) -> Bool {
@@ -42,7 +42,7 @@ indirect enum QueryExpression: Equatable, Sendable {
     }
   }
 
-  /// The expressions that this one is made of.
+  /// The direct subexpressions.
   var parts: [QueryExpression] {
     switch self {
     case .literal, .column, .slot: []
@@ -56,7 +56,7 @@ indirect enum QueryExpression: Equatable, Sendable {
     }
   }
 
-  /// The same over other parts.
+  /// Returns the expression with `change` applied to each direct subexpression.
   func mapped(
     _ change: (QueryExpression) throws(EngineError) -> QueryExpression
   ) throws(EngineError) -> QueryExpression {
@@ -89,13 +89,13 @@ indirect enum QueryExpression: Equatable, Sendable {
     return changed
   }
 
-  /// The aggregates in it, as they stand.
+  /// The aggregate calls in this expression, in source order.
   var aggregates: [QueryExpression] {
     if case .call(let name, _) = self, Aggregate.names.contains(name) { return [self] }
     return parts.flatMap(\.aggregates)
   }
 
-  /// What a column is called that has no alias.
+  /// The default output column name when there is no alias.
   var ownName: String? {
     switch self {
     case .column(_, let name), .field(_, let name): name

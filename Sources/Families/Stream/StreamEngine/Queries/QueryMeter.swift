@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Charges the evaluation of expressions to the statement's budget.
 ///
-/// Expressions do not throw. Once the budget has refused, the rest of a record evaluates to null,
+/// Expressions do not throw. Once the budget is exceeded, the rest of a record evaluates to null,
 /// and the caller must call ``check(taking:)`` before it uses any result.
 final class QueryMeter {
   let budget: StatementBudget
@@ -22,14 +22,15 @@ final class QueryMeter {
   /// Whether evaluation may build a string, which is copied a few times on its way to the result.
   func allowsText(_ sizeBytes: Int) -> Bool { allows(4 * sizeBytes) }
 
-  /// - Throws: if the budget has refused since the last check, or refuses now.
+  /// - Throws: if the budget was exceeded since the last check, or is exceeded now.
   func check(taking sizeBytes: Int = 0) throws(EngineError) {
     guard !allows(sizeBytes), let error = failure else { return }
     failure = nil
     throw error
   }
 
-  /// The positions of the occurrences of a part that do not overlap; nil if the budget refuses.
+  /// Returns the positions of the non-overlapping occurrences of `part`; nil if the budget is
+  /// exceeded.
   func positions(of part: [UInt8], in text: [UInt8], limit: Int = .max) -> [Int]? {
     var found: [Int] = []
     var position = 0

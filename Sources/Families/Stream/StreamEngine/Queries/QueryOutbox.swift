@@ -12,7 +12,7 @@ struct QueryOutbox {
   private struct Batch {
     let place: LogPlace
     let messages: [Message]
-    /// One for each attempt. A later leader can turn out to have any one of them.
+    /// One receipt per attempt. A later leader may have the batch from any of them.
     var receipts: [AppendReceipt] = []
 
     /// Appends the batch unless a leader has it.
@@ -39,14 +39,14 @@ struct QueryOutbox {
     }
   }
 
-  /// How far the query has read. Empty once the coordinator has replicated that.
+  /// The query's consumed offsets. Empty once the coordinator has replicated them.
   private(set) var offsets: [TopicPartition: CommittedOffset] = [:]
   private var results: [Batch] = []
   private var commit: Batch?
 
   var isEmpty: Bool { commit == nil }
 
-  /// Takes the writes of one step.
+  /// Queues the writes of one step.
   mutating func add(
     _ writes: [(log: PartitionLog, messages: [Message])],
     offsets: [(TopicPartition, CommittedOffset)], as records: [Message], in log: PartitionLog
@@ -56,7 +56,7 @@ struct QueryOutbox {
     commit = Batch(place: log.place, messages: records)
   }
 
-  /// Sends the batches that no leader has, and forgets those that are replicated.
+  /// Sends the batches that no leader has, and drops those that are replicated.
   mutating func send(_ gateway: ClusterGateway) throws(EngineError) {
     var index = 0
     while index < results.count {

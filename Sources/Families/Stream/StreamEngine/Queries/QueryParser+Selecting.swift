@@ -67,7 +67,8 @@ extension QueryParser {
       condition: try expression())
   }
 
-  /// `7 DAYS`, or `(1 HOUR, 2 HOURS)`: in front of the left record, and behind it.
+  /// Parses a join window: `7 DAYS`, or `(1 HOUR, 2 HOURS)` for the time before and after the left
+  /// record.
   private mutating func span() throws(EngineError) -> QuerySelect.Span {
     let isPair = take(sign: "(")
     let before = try duration()
@@ -119,7 +120,7 @@ extension QueryParser {
     try expect(sign: ")")
   }
 
-  /// `30 SECONDS`
+  /// Parses a duration such as `30 SECONDS` into milliseconds.
   mutating func duration() throws(EngineError) -> Int64 {
     let number = Int64(try count())
     let units: [String: Int64] = [
@@ -194,7 +195,7 @@ extension QueryParser {
     return left
   }
 
-  /// Operators of one level, each between expressions of the next.
+  /// Parses the binary operators of one precedence level, with operands from the next level.
   private mutating func operation(_ level: Int) throws(EngineError) -> QueryExpression {
     guard level < Self.levels.count else { return try access() }
     var left = try operation(level + 1)
@@ -205,7 +206,8 @@ extension QueryParser {
     return left
   }
 
-  /// A chain of operators is as deep as it is long.
+  /// Builds a binary expression. Operators are counted because each one in a chain deepens the
+  /// tree.
   private mutating func joined(
     _ sign: String, _ left: QueryExpression, _ right: QueryExpression
   ) throws(EngineError) -> QueryExpression {
@@ -294,7 +296,7 @@ extension QueryParser {
     return items
   }
 
-  /// `MAP('a' := 1)`, `STRUCT(A := 1)`
+  /// Parses the arguments of `MAP('a' := 1)` or `STRUCT(A := 1)`.
   private mutating func members(_ kind: String) throws(EngineError) -> QueryExpression {
     var parts: [QueryExpression] = []
     if take(sign: ")") { return .call(kind, parts) }

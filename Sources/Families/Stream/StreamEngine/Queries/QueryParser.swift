@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Reads statements of the query language.
+/// A recursive descent parser for the ksqlDB query language.
 ///
 /// **Source:** ksqlDB's reference, "SQL quick reference" (version 0.29).
 struct QueryParser {
@@ -187,7 +187,7 @@ struct QueryParser {
       topic: topic, isFromBeginning: isFromBeginning, limit: take("LIMIT") ? try count() : nil)
   }
 
-  // MARK: - Steps
+  // MARK: - Token handling
 
   var current: QueryToken { tokens[place] }
 
@@ -217,7 +217,7 @@ struct QueryParser {
     guard take(sign: sign) else { throw unexpected("'\(sign)'") }
   }
 
-  /// A name; without quotes in capitals.
+  /// Parses an identifier. Unquoted identifiers are uppercased.
   mutating func name() throws(EngineError) -> String {
     defer { advance() }
     switch current.kind {

@@ -2,26 +2,27 @@ import DateTime
 import EngineAPI
 import UnicodeText
 
-/// A query at work: takes records in, gives rows out, and keeps what it must remember in between.
+/// Executes a query: turns input records into output rows, and keeps the state needed between
+/// records.
 ///
-/// What a step changes in its groups is noted, so that it can be written down, or taken back if
-/// that fails. What joins remember is read again from their topics.
+/// Each step tracks the groups that it changes, so that they can be persisted, or rolled back if
+/// that fails. Join state is rebuilt from the source topics.
 final class QueryPipeline {
-  /// A row that comes out.
+  /// An output row.
   struct Row {
-    /// One for each column of the key.
+    /// One value per key column.
     var keys: [QueryValue]
-    /// One for each output; nil where a table's row is gone.
+    /// One value per output column; nil for a table tombstone.
     var values: [QueryValue]?
     var window: QueryKey.Span?
     var timestamp: Int64
-    /// Where the record was that made it.
+    /// The partition of the input record that produced the row.
     var partition: Int
     /// The key in the source table, which identifies the row even if the query does not select it.
     var sourceKeys: [QueryValue] = []
   }
 
-  /// A group, in one window if there are windows.
+  /// Identifies a group and, in a windowed query, the start of its window.
   struct GroupKey: Hashable, Comparable {
     var text: ExactText
     var start: Int64
@@ -32,26 +33,27 @@ final class QueryPipeline {
   struct Group: Equatable {
     var keys: [QueryValue]
     var states: [Aggregate.State]
-    /// Of the window; for a session the time of its last record.
+    /// The end of the window; for a session, the timestamp of its last record.
     var end: Int64
   }
 
   let plan: QueryPlan
   private let meter: QueryMeter
   private(set) var groups: [GroupKey: Group] = [:]
-  /// Where the sessions of a key begin, ascending. They do not overlap.
+  /// The start times of each key's sessions, ascending. Sessions do not overlap.
   private var sessions: NameTable<[Int64]> = [:]
   private var closings = ClosingQueue()
   private var streams: StreamJoiner
   private var tables: TableJoiner
-  /// The latest time seen: windows that ended too long before take nothing more.
+  /// Stream time: the highest timestamp seen. A window closes when this passes its end plus the
+  /// grace period.
   var streamTime: Int64 = .min
-  /// When to look for windows that are closed.
+  /// The stream time of the next check for closed windows.
   private var nextClosing: Int64 = .min
-  /// Groups as they were before the step.
+  /// The previous state of each group that the current step changed.
   private(set) var changedGroups: [GroupKey: Group?] = [:]
   private var streamTimeBefore: Int64 = .min
-  /// Records that could not be read.
+  /// The number of records that could not be deserialized.
   private(set) var errorCount = 0
 
   init(_ plan: QueryPlan, budget: StatementBudget) {
@@ -69,7 +71,7 @@ final class QueryPipeline {
     streamTimeBefore = streamTime
   }
 
-  /// Takes back what a step has done to the groups.
+  /// Rolls back the current step's changes to the groups.
   func undoStep() {
     for (key, group) in changedGroups { store(group, at: key) }
     streamTime = streamTimeBefore
@@ -95,10 +97,10 @@ final class QueryPipeline {
     store(group, at: key)
   }
 
-  /// Takes up a group that was written down.
+  /// Restores a group from the changelog.
   func restore(_ key: GroupKey, _ group: Group?) { store(group, at: key) }
 
-  /// Forgets what joins remember.
+  /// Discards all join state.
   func forgetJoins() {
     streams = StreamJoiner(plan, meter)
     tables = TableJoiner(plan, meter)
@@ -106,7 +108,7 @@ final class QueryPipeline {
 
   // MARK: - Records
 
-  /// - Parameter input: 0 for the source, then what is joined to it.
+  /// - Parameter input: 0 for the source; higher numbers for the joined sources, in order.
   /// - Throws: if time or memory runs out. The step must then be undone.
   func process(_ message: Message, partition: Int, input: Int) throws(EngineError) -> [Row] {
     let made = rows(of: message, partition: partition, input: input)
@@ -137,7 +139,7 @@ final class QueryPipeline {
     }
   }
 
-  /// Takes a record into the memory of the joins, without any row.
+  /// Adds a record to the join state without emitting rows.
   func remember(_ message: Message, partition: Int, input: Int) {
     if plan.source.isTable {
       _ = tables.update(message, partition: partition, input: input)
@@ -148,7 +150,7 @@ final class QueryPipeline {
     }
   }
 
-  /// The row of a table: one that WHERE leaves out is gone.
+  /// Builds the output row for a table change. A row that fails WHERE becomes a tombstone.
   private func row(
     _ change: TableJoiner.Change, in window: QueryKey.Span?, _ time: Int64, _ partition: Int
   ) -> Row {
@@ -180,7 +182,7 @@ final class QueryPipeline {
     _ row: [QueryValue], _ grouping: QueryPlan.Grouping, _ time: Int64, _ partition: Int
   ) -> [Row] {
     let keys = grouping.keys.map { $0.value(row, meter) }
-    // What can't be named is in no group.
+    // Drop a record whose grouping keys are all null.
     guard keys.contains(where: { !$0.isNull }) else { return [] }
     let text = ExactText(keys.map { $0.plainText ?? "null" }.joined(separator: "|+|"))
     streamTime = max(streamTime, time)
@@ -200,7 +202,7 @@ final class QueryPipeline {
     }
   }
 
-  /// The windows that a time is in.
+  /// Returns the start and end of each window that contains `time`.
   private func starts(of window: QuerySelect.Window, _ time: Int64) -> [(Int64, Int64)] {
     let (size, advance): (Int64, Int64) =
       switch window {
@@ -211,7 +213,7 @@ final class QueryPipeline {
     let nearest = Calendar.floorDivide(time, advance).remainder
     return stride(from: nearest, to: size, by: Int(advance)).reversed().compactMap { distance in
       let (start, overflows) = time.subtractingReportingOverflow(distance)
-      // No window of a later time begins before 1970.
+      // Skip windows that start before the Unix epoch, unless the timestamp does too.
       return overflows || start < 0 && time >= 0 ? nil : (start, start.later(by: size))
     }
   }
@@ -230,8 +232,9 @@ final class QueryPipeline {
     return (key, group)
   }
 
-  /// A session takes in all others that are near enough.
-  /// - Returns: the sessions that are gone, as they were but without a row, and the new one.
+  /// Adds a row to a session window, merging all sessions within the inactivity gap.
+  /// - Returns: the sessions that were merged away, to be emitted as tombstones, followed by the
+  ///   new session.
   private func addToSession(
     _ row: [QueryValue], _ text: ExactText, _ keys: [QueryValue], _ gap: Int64,
     _ grouping: QueryPlan.Grouping, _ time: Int64
@@ -255,12 +258,12 @@ final class QueryPipeline {
       aggregate.add(row, to: &group.states[index], meter)
     }
     change(joined, group)
-    // What stays under its name need not go first.
+    // A session whose bounds do not change needs no tombstone.
     gone.removeAll { $0.0 == joined && $0.1?.end == group.end }
     return gone + [(joined, group)]
   }
 
-  /// Where the sessions of a key begin that are at most a gap away from a time, ascending.
+  /// Returns the start times of a key's sessions within `gap` of `time`, ascending.
   private func sessionStarts(of text: ExactText, within gap: Int64, of time: Int64) -> [Int64] {
     let starts = sessions[text] ?? []
     let end = starts.partitionPoint { $0 <= time.later(by: gap) }
@@ -270,8 +273,8 @@ final class QueryPipeline {
     return Array(starts[(end - near.count)..<end])
   }
 
-  /// Forgets the windows that take nothing more.
-  /// - Returns: them, for `EMIT FINAL`.
+  /// Removes the windows that have closed.
+  /// - Returns: the closed windows, for `EMIT FINAL`.
   private func closeWindows(_ grouping: QueryPlan.Grouping) -> [(GroupKey, Group?)] {
     guard grouping.window != nil, streamTime >= nextClosing else { return [] }
     var closed: [(GroupKey, Group?)] = []
@@ -284,7 +287,7 @@ final class QueryPipeline {
         closings.add(key, closingAt: time)
       }
     }
-    // Only `EMIT FINAL` needs to know the moment.
+    // Only `EMIT FINAL` needs the exact closing time, so other queries check less often.
     if !grouping.emitsFinal {
       nextClosing = streamTime.later(by: grouping.graceMilliseconds / 8 + 1)
     }
@@ -293,7 +296,7 @@ final class QueryPipeline {
     return closed
   }
 
-  /// From when on a window takes nothing more.
+  /// Returns the stream time from which a window accepts no more records.
   private func closing(of group: Group, _ grouping: QueryPlan.Grouping) -> Int64 {
     let gap: Int64 = if case .session(let gap)? = grouping.window { gap } else { 0 }
     return group.end.later(by: gap + grouping.graceMilliseconds)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A query whose names have been found: what becomes of each record.
+/// A query with its names resolved: the operations to apply to each record.
 ///
 ///     source ─► joins ─► WHERE ─┬─────────────────────────────► SELECT ─► rows
 ///                               └─► GROUP BY, window, HAVING ──► SELECT ─► rows of a table
@@ -9,7 +9,7 @@ struct QueryPlan {
     var name: String
     var type: QueryType
     var expression: QueryExpression
-    /// Which part of the key it is.
+    /// The output's index among the key columns; nil for a value column.
     var keyIndex: Int?
 
     var isKey: Bool { keyIndex != nil }
@@ -20,7 +20,7 @@ struct QueryPlan {
     var aggregates: [Aggregate]
     var window: QuerySelect.Window?
     var graceMilliseconds: Int64
-    /// Windows give one row, at their end.
+    /// Whether each window emits a single row when it closes (`EMIT FINAL`).
     var emitsFinal: Bool
     var having: QueryExpression?
   }
@@ -33,11 +33,11 @@ struct QueryPlan {
   var partitionBy: QueryExpression?
   var limit: Int?
 
-  /// All that is read: the source, and what is joined to it.
+  /// All inputs: the source, followed by the joined sources.
   var sources: [QuerySource] { [source] + joins.map(\.source) }
   var isTable: Bool { grouping != nil || source.isTable }
 
-  /// What the windows of the result have behind their keys.
+  /// The window type that is encoded in the result's keys; nil if the query is not windowed.
   var window: QuerySource.Window? {
     switch grouping?.window {
     case .tumbling(let size)?, .hopping(let size, _)?: .sized(milliseconds: size)
@@ -48,8 +48,8 @@ struct QueryPlan {
 }
 
 extension QueryPlan {
-  /// Finds what a query names.
-  /// - Parameter find: the stream or table of a name.
+  /// Plans a query and resolves its names.
+  /// - Parameter find: looks up a stream or table by name.
   init(
     _ select: QuerySelect, _ find: (String) throws(EngineError) -> QuerySource
   ) throws(EngineError) {
@@ -90,7 +90,7 @@ extension QueryPlan {
     }
   }
 
-  // MARK: - Without groups
+  // MARK: - Without GROUP BY
 
   private mutating func addPlainOutputs(_ select: QuerySelect, _ scope: QueryScope)
     throws(EngineError)
@@ -115,7 +115,7 @@ extension QueryPlan {
     }
   }
 
-  /// For each column of the result's key the expressions that it may be.
+  /// The equivalent expressions for each column of the result's key.
   var keyExpressions: [[QueryExpression]] {
     if let partitionBy { return [[partitionBy]] }
     if let join = joins.last, !source.isTable { return [join.keys] }
@@ -125,9 +125,9 @@ extension QueryPlan {
     }
   }
 
-  // MARK: - With groups
+  // MARK: - With GROUP BY
 
-  /// Results are worked out over a row of the group's keys, the aggregates, and the window's ends.
+  /// Outputs are evaluated over a row of the group's keys, its aggregates, and the window bounds.
   private mutating func addGroupedOutputs(_ select: QuerySelect, _ scope: QueryScope)
     throws(EngineError)
   {
@@ -172,7 +172,7 @@ extension QueryPlan {
   }
 }
 
-/// The names that results of a group may use.
+/// The name scope of a grouped query's output expressions.
 private struct GroupedScope {
   let keys: [QueryExpression]
   let written: [QueryExpression]

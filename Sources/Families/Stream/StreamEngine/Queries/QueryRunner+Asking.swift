@@ -2,9 +2,9 @@ import DateTime
 import EngineAPI
 import UnicodeText
 
-/// Queries that are asked once, and what there is.
+/// One-time queries, and statements that list or describe definitions.
 extension QueryRunner {
-  /// Rows of a query that reads everything that is there.
+  /// Runs a one-time query over all existing records.
   func select(_ select: QuerySelect) throws(EngineError) -> Outcome {
     let plan = try QueryPlan(select) { (name) throws(EngineError) in try source(name) }
     let pipeline = QueryPipeline(plan, budget: engine.environment.budget)
@@ -49,7 +49,7 @@ extension QueryRunner {
     }
   }
 
-  /// What a table holds in the end: of each key the newest row.
+  /// Materializes a table: keeps the newest row of each key.
   private struct NewestRows {
     private struct Key: Hashable, Comparable {
       var text: ExactText
@@ -94,7 +94,7 @@ extension QueryRunner {
       })
   }
 
-  // MARK: - What there is
+  // MARK: - SHOW, DESCRIBE and EXPLAIN
 
   func show(_ what: String) throws(EngineError) -> Outcome {
     switch what {

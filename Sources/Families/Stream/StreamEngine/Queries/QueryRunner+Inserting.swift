@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// `INSERT INTO`
+/// Executes `INSERT INTO`.
 extension QueryRunner {
-  /// `INSERT INTO … SELECT`: a query that goes on by itself.
+  /// Starts an `INSERT INTO … SELECT` as a persistent query.
   func insert(
     into name: String, _ select: QuerySelect, _ text: [UInt8], _ session: StreamSession
   ) throws(EngineError) -> Outcome {

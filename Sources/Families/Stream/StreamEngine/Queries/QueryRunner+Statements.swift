@@ -23,7 +23,7 @@ extension QueryRunner {
     }
   }
 
-  /// Settings of Kafka Streams that change nothing here: every step is written at once.
+  /// Kafka Streams settings that have no effect here, because every step is committed immediately.
   private static let idleSettings: Set<String> = [
     "cache.max.bytes.buffering", "commit.interval.ms", "max.task.idle.ms", "num.standby.replicas",
     "num.stream.threads", "processing.guarantee", "replication.factor",
@@ -51,7 +51,7 @@ extension QueryRunner {
       notices: [])
   }
 
-  // MARK: - Making
+  // MARK: - Creating sources and queries
 
   private func checkFree(_ name: String, isForced: Bool) throws(EngineError) -> Bool {
     guard let old = sources[name] else { return true }
@@ -91,7 +91,7 @@ extension QueryRunner {
     return .tag("\(what) created", notices: [])
   }
 
-  /// Without columns, those that the registry knows for the topic.
+  /// Infers the columns of an Avro source from the schema registry if the statement lists none.
   private func withColumns(
     _ definition: QueryStatement.SourceDefinition
   ) throws(EngineError) -> QueryStatement.SourceDefinition {
@@ -129,8 +129,9 @@ extension QueryRunner {
     return try start(query, set, session)
   }
 
-  /// Lets a query begin.
-  /// - Parameter set: what has to be made for it, in the same step.
+  /// Starts a persistent query.
+  /// - Parameter set: the changes that the query requires, committed atomically with its
+  ///   definition.
   func start(
     _ query: RunningQuery, _ set: ChangeSet, _ session: StreamSession
   ) throws(EngineError) -> Outcome {
@@ -175,7 +176,8 @@ extension QueryRunner {
       number: broker.nextTopicNumber + set.newTopics.count, in: &set)
   }
 
-  /// Where a query begins: with the first record, or with the next. Tables are always read whole.
+  /// Stages a query's initial offsets: the start or the end of each stream. Tables are always read
+  /// in full.
   private func stageStart(of query: RunningQuery, isFromStart: Bool, in set: inout ChangeSet)
     throws(EngineError)
   {
@@ -193,9 +195,9 @@ extension QueryRunner {
     try broker.stage(messages, for: broker.offsetsLog, in: &set)
   }
 
-  // MARK: - Ending
+  // MARK: - Terminating and dropping
 
-  /// What ends with a query: its offsets, its changelog.
+  /// Stages the removal of a query's definition, offsets and changelog.
   private func stageEnd(of query: RunningQuery, in set: inout ChangeSet) throws(EngineError) {
     if let topic = broker.topics[query.changelog] { set.add(.topicDeleted(number: topic.number)) }
     set.add(.defined(name: query.id, statement: nil))
@@ -218,7 +220,7 @@ extension QueryRunner {
     }
     var set = ChangeSet()
     try stageEnd(of: query, in: &set)
-    // The stream or table stays, as it is.
+    // The query's sink remains as an ordinary stream or table.
     var source = query.sink
     if query.insertedOutputs == nil {
       source.queryID = nil

@@ -1,23 +1,23 @@
 import EngineAPI
 
-/// The query language: streams and tables over topics, queries that go on by themselves, and those
-/// that are asked once.
+/// Runs the ksqlDB query language: streams and tables over topics, persistent queries, and one-time
+/// queries.
 ///
-/// What was defined is kept as its statement (``Change/defined(name:statement:)``) and read again
-/// at the next start.
+/// Each definition is stored as its statement (``Change/defined(name:statement:)``) and parsed
+/// again at startup.
 ///
-/// **Source:** ksqlDB's reference, version 0.29. **Differs:** nothing waits: `EMIT CHANGES` gives
-/// the changes that there are, and ends.
+/// **Source:** ksqlDB's reference, version 0.29. **Differs:** queries never block: `EMIT CHANGES`
+/// returns the existing changes and ends.
 final class QueryRunner {
   unowned let engine: StreamEngine
-  /// Streams and tables, by name.
+  /// The streams and tables, keyed by name.
   private(set) var sources: [String: QuerySource] = [:]
-  /// In the order of their making.
+  /// Persistent queries, in creation order.
   private(set) var running: [RunningQuery] = []
-  /// Why a query could not go on.
+  /// The error that stopped each failed query, keyed by query ID.
   private(set) var failures: [String: EngineError] = [:]
   let schemas = SchemaRegistry()
-  /// For the tables that have had a pull query by key, by name.
+  /// Key indexes by table name, built for the first pull query by key.
   private var indexes: [String: TableIndex] = [:]
 
   /// - Parameter old: the queries that these replace.
@@ -71,9 +71,9 @@ final class QueryRunner {
       of: keys, in: try broker.topic(source.topic).partitions, broker.environment.budget)
   }
 
-  // MARK: - Queries
+  // MARK: - Persistent queries
 
-  /// Puts a query together that writes into a stream or table of its own.
+  /// Builds a persistent query that writes to a new stream or table.
   func query(
     _ definition: QueryStatement.QueryDefinition, id: String, _ statement: String
   ) throws(EngineError) -> RunningQuery {
@@ -99,7 +99,7 @@ final class QueryRunner {
       columns: plan.outputs.map { .init(name: $0.name, type: $0.type, isKey: $0.isKey) },
       queryID: id, window: plan.window)
     try sink.apply(definition.properties)
-    // Several columns make no plain key.
+    // The KAFKA format cannot encode a multi-column key, so use JSON.
     if sink.keyColumns.count > 1, sink.keyFormat == .kafka { sink.keyFormat = .json }
     guard sink.format != .kafka || sink.valueColumns.count <= 1 else {
       throw .query("The 'KAFKA' format only supports a single field.", hint: "VALUE_FORMAT='JSON'")
@@ -108,7 +108,7 @@ final class QueryRunner {
       id: id, statement: statement, sink: sink, plan: plan, budget: broker.environment.budget)
   }
 
-  /// Puts a query together that writes into a stream that is there.
+  /// Builds a persistent query that inserts into an existing stream.
   func insertion(
     into name: String, _ select: QuerySelect, id: String, _ statement: String
   ) throws(EngineError) -> RunningQuery {
@@ -137,7 +137,7 @@ final class QueryRunner {
     return plan
   }
 
-  /// - Throws: if what a query writes would come back to it.
+  /// - Throws: if the query's output would feed back into its input.
   func checkCircle(_ query: RunningQuery) throws(EngineError) {
     var reached: Set<String> = [query.sink.topic]
     var isDone = false
@@ -154,9 +154,9 @@ final class QueryRunner {
     }
   }
 
-  // MARK: - Going on
+  // MARK: - Execution
 
-  /// Lets every query take what has come, until none finds more.
+  /// Runs all persistent queries until none has new input.
   func goOn() {
     guard !running.isEmpty else { return }
     var isDone = false
@@ -171,14 +171,14 @@ final class QueryRunner {
           }
           failures[query.id] = nil
         } catch {
-          // It tries again with the next statement.
+          // The query is retried after the next statement.
           failures[query.id] = error
         }
       }
     }
   }
 
-  /// - Throws: if a stream or table stands on a topic.
+  /// - Throws: if a persistent query reads or writes the topic.
   func checkUnused(_ topic: String) throws(EngineError) {
     guard
       let query = running.first(where: {
@@ -203,7 +203,7 @@ final class QueryRunner {
     AvroSchema.text(of: source.valueColumns.map { .init(name: $0.name, type: $0.type) })
   }
 
-  /// A source with the schema that its values are written by, as it was registered.
+  /// Returns the source with the registered schema ID that its values are written with.
   func withSchema(_ source: QuerySource) -> QuerySource {
     var source = source
     source.registry = schemas
@@ -213,7 +213,7 @@ final class QueryRunner {
     return source
   }
 
-  /// The same, registered if it has not been.
+  /// Returns the source with its schema ID, registering the schema if necessary.
   func registering(
     _ source: QuerySource, in set: inout ChangeSet
   ) throws(EngineError) -> QuerySource {

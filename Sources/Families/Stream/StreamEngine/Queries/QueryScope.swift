@@ -1,17 +1,17 @@
 import EngineAPI
 
-/// The names that an expression may use, each with its place in a row.
+/// The column names that an expression can use, each with its slot in the row.
 struct QueryScope {
   struct Entry {
     var source: String
     var name: String
     var type: QueryType
-    /// `*` leaves it out.
+    /// Whether this is a pseudo column, which `*` omits.
     var isPseudo = false
   }
 
   private(set) var entries: [Entry] = []
-  /// What `UNIX_TIMESTAMP()` is, where it may be asked for.
+  /// The value of `UNIX_TIMESTAMP()`; nil where the function is not allowed.
   var now: Int64?
 
   mutating func add(_ source: QuerySource, as alias: String) {
@@ -38,7 +38,7 @@ struct QueryScope {
     throw .query("Column '\(name)' is ambiguous. Could be \(places.joined(separator: " or ")).")
   }
 
-  /// An expression with places for names.
+  /// Binds an expression by replacing its column names with slots.
   func bind(_ expression: QueryExpression) throws(EngineError) -> QueryExpression {
     switch expression {
     case .column(let source, let name): return .slot(try slot(source, name))
@@ -56,7 +56,7 @@ struct QueryScope {
     return try expression.mapped { (part) throws(EngineError) in try bind(part) }
   }
 
-  /// - Throws: `KsqlStatementException` if there is no such function of a row.
+  /// - Throws: `KsqlStatementException` for an unknown scalar function or a wrong argument count.
   static func check(_ name: String, _ count: Int) throws(EngineError) {
     guard let function = QueryFunction.all[name] else {
       if Aggregate.names.contains(name) {
@@ -80,7 +80,7 @@ struct QueryScope {
 
 extension QueryExpression {
   /// The type of a bound expression.
-  /// - Parameter slot: says what each place of the row has.
+  /// - Parameter slot: returns the type of each slot in the row.
   func type(_ slot: (Int) -> QueryType) -> QueryType {
     switch self {
     case .slot(let index): return slot(index)

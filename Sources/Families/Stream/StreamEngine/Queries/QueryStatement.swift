@@ -4,7 +4,7 @@ enum QueryStatement {
   case createAs(QueryDefinition)
   case select(QuerySelect)
   case insert(into: String, columns: [String], values: [QueryExpression])
-  /// `INSERT INTO s SELECT …`: goes on by itself.
+  /// `INSERT INTO s SELECT …`, which starts a persistent query.
   case insertAs(into: String, QuerySelect)
   case drop(name: String, isTable: Bool, isForced: Bool, deletesTopic: Bool)
   case terminate(String)
@@ -41,7 +41,7 @@ enum QueryStatement {
   }
 }
 
-/// A query: where its records come from, and what becomes of them.
+/// The syntax tree of a SELECT statement.
 struct QuerySelect {
   struct Source {
     var name: String
@@ -50,14 +50,15 @@ struct QuerySelect {
 
   struct Join {
     var source: Source
-    /// Rows stay that find no partner: of the left side, of the right one.
+    /// Whether unmatched left rows are kept, as in an outer join. `keepsRight` is the same for
+    /// right rows.
     var keepsLeft = false
     var keepsRight = false
     var within: Span?
     var condition: QueryExpression
   }
 
-  /// How far the right record may be in front of the left one, and behind it.
+  /// The join window: how far the right record's timestamp may be before and after the left one's.
   struct Span: Equatable, Sendable {
     var beforeMilliseconds: Int64
     var afterMilliseconds: Int64
@@ -65,12 +66,12 @@ struct QuerySelect {
   }
 
   struct Item {
-    /// Nil for `*`.
+    /// The selected expression; nil for `*`.
     var expression: QueryExpression?
     var alias: String?
   }
 
-  /// How records are put together by time.
+  /// The window type of a windowed aggregation.
   enum Window: Equatable, Sendable {
     case tumbling(sizeMilliseconds: Int64)
     case hopping(sizeMilliseconds: Int64, advanceMilliseconds: Int64)
@@ -89,7 +90,7 @@ struct QuerySelect {
   var groupBy: [QueryExpression] = []
   var having: QueryExpression?
   var emitsChanges = false
-  /// Only what windows have at their end.
+  /// `EMIT FINAL`: emits only each window's final result.
   var emitsFinal = false
   var limit: Int?
 }

@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// A word, a sign or a literal of a query.
+/// A token of the query language: a word, a symbol or a literal.
 struct QueryToken: Equatable, Sendable {
   enum Kind: Equatable, Sendable {
-    /// A word as it was typed.
+    /// An unquoted word, in its original case.
     case word(String)
-    /// A name in backquotes or double quotes, which keeps its letters.
+    /// An identifier in backticks or double quotes, whose case is preserved.
     case quoted(String)
     case text(String)
     case number(String)
@@ -16,7 +16,7 @@ struct QueryToken: Equatable, Sendable {
   var kind: Kind
   var span: Range<Int>
 
-  /// Cuts a statement into tokens.
+  /// Tokenizes a statement.
   static func all(in text: [UInt8]) throws(EngineError) -> [QueryToken] {
     var scanner = ByteScanner(text)
     var tokens: [QueryToken] = []
@@ -71,7 +71,7 @@ struct QueryToken: Equatable, Sendable {
 }
 
 extension EngineError {
-  /// A statement of the query language that can't be run.
+  /// Creates a `KsqlStatementException` for an invalid query statement.
   static func query(_ message: String, hint: String? = nil) -> EngineError {
     kafka("KsqlStatementException", .syntax, message, hint: hint)
   }

@@ -4,7 +4,7 @@ import EngineAPI
 indirect enum QueryType: Equatable, Sendable {
   case boolean, integer, bigint, double, text, timestamp
   case array(QueryType)
-  /// Its keys are texts.
+  /// A map with string keys and values of the given type.
   case map(QueryType)
   case structure([Member])
 
@@ -25,7 +25,7 @@ indirect enum QueryType: Equatable, Sendable {
     }
   }
 
-  /// As it is written in a statement.
+  /// The type's name in SQL syntax.
   var name: String {
     switch self {
     case .boolean: return "BOOLEAN"
@@ -42,7 +42,7 @@ indirect enum QueryType: Equatable, Sendable {
     }
   }
 
-  /// A name in backquotes, if it would be another one without them.
+  /// Quotes an identifier in backticks unless it reads back unchanged without them.
   static func written(_ name: String) -> String {
     let isPlain =
       name.utf8.first.map { !ASCII.isDigit($0) } == true
@@ -52,7 +52,7 @@ indirect enum QueryType: Equatable, Sendable {
 
   var isNumber: Bool { [.integer, .bigint, .double, .timestamp].contains(self) }
 
-  /// The type of a member or an element; a text for what is not known.
+  /// Returns the type of a struct field, array element or map value; VARCHAR if unknown.
   func part(_ name: String? = nil) -> QueryType {
     switch self {
     case .array(let element): return element
@@ -65,7 +65,7 @@ indirect enum QueryType: Equatable, Sendable {
 
   // MARK: - Values
 
-  /// A value as this type has it; null where it can't be one.
+  /// Casts a value to this type; null if it cannot be converted.
   func convert(_ value: QueryValue) -> QueryValue {
     switch (self, value) {
     case (_, .null): return .null
@@ -100,7 +100,7 @@ indirect enum QueryType: Equatable, Sendable {
 }
 
 extension QueryValue {
-  /// The member of a name, in any case; null if there is none.
+  /// Looks up a member by name, ignoring case; null if there is none.
   init(_ members: [JSON.Member], _ name: String) {
     let found =
       members.first { $0.name == name }

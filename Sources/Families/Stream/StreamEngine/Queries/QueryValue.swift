@@ -1,7 +1,7 @@
 import EngineAPI
 import UnicodeText
 
-/// A value of the query language. What is nested stays JSON until an expression looks inside.
+/// A value of the query language. Arrays, maps and structs are stored as JSON.
 enum QueryValue: Equatable, Sendable {
   case null
   case boolean(Bool)
@@ -32,7 +32,7 @@ enum QueryValue: Equatable, Sendable {
     }
   }
 
-  /// As it stands in a key or in a cell; nil for null.
+  /// The value as unquoted text, for a key or a delimited cell; nil for null.
   var plainText: String? {
     switch self {
     case .null: nil
@@ -50,7 +50,7 @@ enum QueryValue: Equatable, Sendable {
 
   var wholeNumber: Int64? { if case .integer(let number) = self { number } else { nil } }
 
-  /// The elements of an array; nil for everything else.
+  /// The elements of an array; nil for any other value.
   var elements: [QueryValue]? {
     if case .nested(.array(let items)) = self { items.map { QueryValue($0) } } else { nil }
   }
@@ -65,7 +65,7 @@ enum QueryValue: Equatable, Sendable {
     }
   }
 
-  /// Texts are equal only if their bytes are.
+  /// Strings are compared bytewise.
   static func == (a: QueryValue, b: QueryValue) -> Bool {
     switch (a, b) {
     case (.null, .null): true
@@ -79,7 +79,7 @@ enum QueryValue: Equatable, Sendable {
     }
   }
 
-  /// Less than, equal to or greater than 0; nil where the two can't be compared.
+  /// Returns a negative number, zero or a positive number; nil if the values are not comparable.
   func compare(_ other: QueryValue) -> Int? {
     switch (self, other) {
     case (.null, _), (_, .null): return nil

@@ -1,29 +1,30 @@
 import EngineAPI
 import UnicodeText
 
-/// A query that goes on by itself: it reads what comes, and writes what follows from it.
+/// A persistent query, which continuously reads its source topics and writes its results.
 ///
-///     source topics ─► pipeline ─┬─► topic of the result
+///     source topics ─► pipeline ─┬─► sink topic
 ///          ▲                     ├─► changelog of its groups
-///          └── offsets ◄─────────┘   all three in one step, so each record counts once
+///          └── offsets ◄─────────┘   all three commit atomically: exactly-once processing
 ///
-/// In a cluster the three have different leaders, and go through a ``QueryOutbox``.
+/// In a cluster the three have different leaders, so the writes go through a ``QueryOutbox``.
 final class RunningQuery {
-  /// A step ends after so many records, or so many bytes that came out.
+  /// A step ends after this many input records, or after `sizeBytesPerStep` bytes of output.
   private static let recordsPerStep = 500
   private static let sizeBytesPerStep = 256 << 10
   static let groupPrefix = "_confluent-ksql-default_query_"
 
-  /// `CTAS_COUNTS_3`, `INSERTQUERY_4`
+  /// The query ID, such as `CTAS_COUNTS_3` or `INSERTQUERY_4`.
   let id: String
   let statement: String
   var sink: QuerySource
-  /// For `INSERT INTO`: which output fills each column of the stream, which is not its own.
+  /// For `INSERT INTO`, the index of the output that fills each column of the target stream;
+  /// otherwise nil.
   let insertedOutputs: [Int]?
   let pipeline: QueryPipeline
-  /// What joins remember is not what has been written.
+  /// Whether the in-memory join state differs from the committed offsets and must be rebuilt.
   private var isMemoryStale = false
-  /// The pipeline has yet to be restored from the changelog and the sources.
+  /// Whether the pipeline still has to be restored from the changelog and the sources.
   private var needsRestore = true
   private var outbox = QueryOutbox()
   var isPaused = false
@@ -40,25 +41,25 @@ final class RunningQuery {
     pipeline = QueryPipeline(plan, budget: budget)
   }
 
-  /// The consumer group that keeps its offsets.
+  /// The consumer group that stores the query's offsets.
   var group: String { Self.groupPrefix + id }
   var changelog: String { "\(group)-Aggregate-changelog" }
   var plan: QueryPlan { pipeline.plan }
   var sourceTopics: [String] { plan.sources.map(\.topic) }
 
-  /// Continues the work of the query that this one replaces after a change of coordinator.
+  /// Takes over from the instance that this one replaces after a change of coordinator.
   func succeed(_ old: RunningQuery) {
     (outbox, isPaused, processedCount) = (old.outbox, old.isPaused, old.processedCount)
   }
 
-  /// How far the sources have been read.
+  /// Returns the query's consumed offsets in its source topics.
   private func offsets(_ broker: Broker) -> [TopicPartition: CommittedOffset] {
     (broker.groups[group]?.offsets ?? [:]).merging(outbox.offsets) { $1 }
   }
 
   // MARK: - Steps
 
-  /// Takes the next records.
+  /// Processes the next batch of input records.
   /// - Returns: false if there are none.
   func step(_ broker: Broker) throws(EngineError) -> Bool {
     if let gateway = broker.gateway { try outbox.send(gateway) }
@@ -105,7 +106,7 @@ final class RunningQuery {
     return hasMore ? reader : nil
   }
 
-  /// Writes down what came out, what is remembered, and how far the sources have been read.
+  /// Commits a step: the output rows, the changelog records and the source offsets.
   private func commit(
     _ rows: [QueryPipeline.Row], _ source: SourceReader, _ broker: Broker
   ) throws(EngineError) {
@@ -125,7 +126,7 @@ final class RunningQuery {
     }
     let records = offsets.map { OffsetRecord.offset(group: group, $0, $1).message(now: broker.now) }
     if broker.gateway != nil, let offsetsLog = broker.offsetsLog {
-      // A batch that its topic refuses must not get into the outbox.
+      // Validate each batch first, so that one that its topic rejects never enters the outbox.
       for (log, messages) in writes { _ = try broker.batch(Outgoing(messages: messages), for: log) }
       return outbox.add(writes, offsets: offsets, as: records, in: offsetsLog)
     }
@@ -163,9 +164,9 @@ final class RunningQuery {
     return zip(partitions, messages).filter { !$1.isEmpty }
   }
 
-  // MARK: - Taking up
+  // MARK: - Restoring state
 
-  /// Brings the pipeline to where it was: groups from their changelog, what is joined from its
+  /// Restores the pipeline: aggregation state from the changelog, and join state from the source
   /// topics.
   private func restore(_ broker: Broker) throws(EngineError) {
     let offsets = offsets(broker)
@@ -185,7 +186,7 @@ final class RunningQuery {
     pipeline.forgetJoins()
     let offsets = offsets(broker)
     for (index, source) in plan.sources.enumerated() where !plan.joins.isEmpty {
-      // Of a stream that only looks up, nothing is remembered.
+      // The stream side of a stream-table join has no state.
       guard index > 0 || source.isTable || plan.joins[0].kind != .table else { continue }
       for log in broker.topics[source.topic]?.partitions ?? [] {
         try log.checkLeader()
@@ -201,7 +202,7 @@ final class RunningQuery {
 }
 
 extension PartitionLog {
-  /// Hands out every record from the beginning on.
+  /// Calls `body` with every record from the log start offset, skipping control batches.
   func visitRecords(_ body: (RecordCursor.View) -> Void) throws(EngineError) {
     try visitBatches(from: startOffset) { (batch, header) throws(EngineError) in
       if header.isControl { return true }
@@ -213,12 +214,12 @@ extension PartitionLog {
   }
 }
 
-/// A group in a query's changelog.
+/// A changelog record that holds the state of one aggregation group.
 ///
 /// | part | |
 /// | --- | --- |
 /// | key | `{"group":"tea","start":0}` |
-/// | value | `{"keys":["tea"],"states":[[3]],"end":0}`; none for a group that is gone |
+/// | value | `{"keys":["tea"],"states":[[3]],"end":0}`; a tombstone for a deleted group |
 private struct GroupRecord {
   var key: QueryPipeline.GroupKey
   var group: QueryPipeline.Group?

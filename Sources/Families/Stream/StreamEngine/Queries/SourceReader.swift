@@ -1,23 +1,23 @@
 import EngineAPI
 
-/// The records of several partitions in the order of their time, as far as each is committed.
+/// Merges the committed records of several partitions in timestamp order.
 ///
-/// **Source:** Kafka Streams' `PartitionGroup`: of all partitions the one goes on whose next record
-/// is the oldest.
+/// **Source:** Kafka Streams' `PartitionGroup`, which picks the partition whose next record is the
+/// oldest.
 struct SourceReader {
   private struct Cursor {
     var log: PartitionLog
-    /// 0 for the source of a query, then what is joined to it.
+    /// The input's index: 0 for the query's source, followed by the joined sources.
     var input: Int
-    /// Of records of the same time it comes first: what is looked up is there then.
+    /// Whether this input wins timestamp ties, so that a table row exists before it is looked up.
     var isFirst: Bool
     var position: Int64
     var records: ArraySlice<Message> = []
-    /// Where reading goes on behind `records`.
+    /// The offset of the next fetch, after the buffered `records`.
     var next: Int64
   }
 
-  /// A record, and where it comes from.
+  /// A record with its partition and input index.
   struct Item {
     var message: Message
     var partition: Int
@@ -35,10 +35,10 @@ struct SourceReader {
     cursors.append(Cursor(log: log, input: input, isFirst: isFirst, position: start, next: start))
   }
 
-  /// Where each partition has been read up to.
+  /// The offset up to which each partition has been consumed.
   var positions: [(TopicPartition, Int64)] { cursors.map { ($0.log.name, $0.position) } }
 
-  /// The oldest record that is next in its partition; those of the table come first.
+  /// Returns the oldest of the partitions' next records. Table records win ties.
   mutating func next() throws(EngineError) -> Item? {
     var best: Int?
     for index in cursors.indices {

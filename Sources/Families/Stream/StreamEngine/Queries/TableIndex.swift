@@ -11,7 +11,7 @@ final class TableIndex {
   /// A query for more keys scans the table.
   private static let keyCountMax = 10_000
 
-  /// Tells the rows under one key apart: by window, and by the key before its conversion.
+  /// Distinguishes the rows under one key by window, and by the key before its type conversion.
   private struct RowID: Hashable {
     var writtenKey: [ExactText]
     var window: QueryKey.Span?
@@ -22,7 +22,7 @@ final class TableIndex {
     let removalCount: Int
     /// Records before this offset are indexed.
     var position: Int64
-    /// The newest record of each row. That may be a tombstone.
+    /// The offset of each row's newest record, which may be a tombstone.
     var offsets: [[String]: [RowID: Int64]] = [:]
 
     init(_ log: PartitionLog) {
@@ -31,7 +31,7 @@ final class TableIndex {
   }
 
   let source: QuerySource
-  /// How many Avro schemas were registered when the index was created.
+  /// The number of Avro schemas that were registered when the index was created.
   let schemaCount: Int
   private var partitions: [Partition] = []
 
@@ -39,7 +39,7 @@ final class TableIndex {
     (self.source, self.schemaCount) = (source, schemaCount)
   }
 
-  /// The newest records of some keys.
+  /// Returns the newest records of the given keys.
   /// - Returns: nil if a row is in several partitions, where only a scan finds the newest record.
   func records(of keys: [[String]], in logs: [PartitionLog], _ budget: StatementBudget)
     throws(EngineError) -> [SourceReader.Item]?
@@ -80,7 +80,7 @@ final class TableIndex {
     while let message = try reader.next()?.message {
       try budget.charge(256)
       partitions[number].position = message.offset + 1
-      // A record that cannot be read leaves the row as it was.
+      // A record that cannot be deserialized leaves the row unchanged.
       guard message.value == nil || source.row(message, partition: number) != nil else { continue }
       let values = source.keyValues(message.key)
       let key = zip(types, values).map { $0.convert($1).plainText ?? "" }

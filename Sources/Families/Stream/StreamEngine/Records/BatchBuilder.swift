@@ -1,23 +1,22 @@
 import EngineAPI
 
-/// Writes record batches, record by record, into memory of its own.
+/// Builds a record batch incrementally in a buffer that it owns.
 ///
-///     append ─► records ─► finish: head, checksum ─► bytes
+///     append ─► records ─► finish: header, checksum ─► bytes
 ///
-/// A record is its size and then: attributes (0), timestamp and offset as differences to the
-/// batch's, key, value, count of headers, headers. All numbers are zigzag varints; a key or value
-/// that is not there has the size -1.
+/// A record consists of its size, attributes (0), timestamp delta, offset delta, key, value, header
+/// count and headers. All numbers are zigzag varints; a null key or value has size -1.
 ///
 /// **Source:** Kafka's documentation, 5.3.2 "Record".
 struct BatchBuilder: ~Copyable {
-  /// What the head says besides what follows from the records.
+  /// The batch header fields that are not derived from the records.
   struct Frame {
     var baseOffset: Int64
     var attributes: BatchAttributes = []
     var producerID: Int64 = -1
     var producerEpoch: Int16 = -1
     var baseSequence: Int32 = -1
-    /// Where offsets have been taken out behind the last record.
+    /// Overrides the last offset delta when compaction has removed records at the end of the batch.
     var lastOffsetDelta: Int32?
     var leaderEpoch: Int32 = 0
   }
@@ -37,11 +36,12 @@ struct BatchBuilder: ~Copyable {
 
   deinit { base.deallocate() }
 
-  /// Valid until the next change.
+  /// The encoded batch. The pointer is valid until the builder is next modified.
   var bytes: UnsafeRawBufferPointer { UnsafeRawBufferPointer(start: base, count: sizeBytes) }
 
-  /// Begins another batch in the same memory.
-  /// - Parameter baseTimestamp: what timestamps are counted from; nil for that of the first record.
+  /// Starts a new batch, reusing the buffer.
+  /// - Parameter baseTimestamp: the base for timestamp deltas; nil to use the first record's
+  ///   timestamp.
   mutating func removeAll(baseTimestamp: Int64? = nil) {
     sizeBytes = BatchHeader.headSizeBytes
     recordCount = 0
@@ -65,8 +65,8 @@ struct BatchBuilder: ~Copyable {
   }
 
   /// - Parameters:
-  ///   - headers: encoded, with their count.
-  ///   - offsetDelta: from the base offset; nil for the next one.
+  ///   - headers: the encoded record headers, including their count.
+  ///   - offsetDelta: the offset relative to the base offset; nil for the next consecutive offset.
   mutating func append(
     key: UnsafeRawBufferPointer?, value: UnsafeRawBufferPointer?, headers: UnsafeRawBufferPointer,
     timestamp: Int64, offsetDelta: Int32? = nil
@@ -106,7 +106,7 @@ struct BatchBuilder: ~Copyable {
     maxTimestamp = max(maxTimestamp, timestamp)
   }
 
-  /// Packs the records, if that is asked for.
+  /// Compresses the records, unless `type` is `none`.
   mutating func compress(_ type: CompressionType) {
     let records = UnsafeRawBufferPointer(rebasing: bytes[BatchHeader.headSizeBytes...])
     guard recordCount > 0, let packed = type.compress(records) else { return }
@@ -120,7 +120,7 @@ struct BatchBuilder: ~Copyable {
     sizeBytes += packed.count
   }
 
-  /// Writes the head; the batch is whole then.
+  /// Completes the batch by writing its header.
   mutating func finish(_ frame: Frame) {
     base.store(bigEndian: frame.baseOffset, at: 0)
     base.store(bigEndian: Int32(sizeBytes - BatchHeader.framingSizeBytes), at: 8)
@@ -138,7 +138,7 @@ struct BatchBuilder: ~Copyable {
     base.store(bigEndian: CRC32C.checksum(body), at: 17)
   }
 
-  /// Headers with their count in front.
+  /// Encodes record headers, prefixed with their count.
   static func append(_ headers: [Message.Header], to output: inout [UInt8]) {
     Varint.append(signed: Int64(headers.count), to: &output)
     for header in headers {
@@ -149,7 +149,7 @@ struct BatchBuilder: ~Copyable {
     }
   }
 
-  /// Headers of a record that has none.
+  /// The encoding of an empty header list.
   static let noHeaders: [UInt8] = [0]
 
   private static func withBytes(

@@ -1,35 +1,35 @@
 import EngineAPI
 
-/// The head of a record batch: what a log can tell of its records without reading them.
+/// The header of a record batch, which describes its records without decoding them.
 ///
-/// | at | bytes | field |
+/// | offset | bytes | field |
 /// | --- | --- | --- |
-/// | 0 | 8 | base offset: that of the first record |
-/// | 8 | 4 | size of all that follows this field |
+/// | 0 | 8 | base offset, of the first record |
+/// | 8 | 4 | batch length, counted from the end of this field |
 /// | 12 | 4 | leader epoch: 0 on a single broker |
 /// | 16 | 1 | magic: 2 |
 /// | 17 | 4 | CRC32C of everything from byte 21 on |
 /// | 21 | 2 | ``BatchAttributes`` |
-/// | 23 | 4 | last offset, counted from the base offset |
+/// | 23 | 4 | last offset delta |
 /// | 27 | 8 | base timestamp, or the delete horizon |
-/// | 35 | 8 | greatest timestamp |
-/// | 43 | 8 | producer id, -1 for none |
+/// | 35 | 8 | maximum timestamp |
+/// | 43 | 8 | producer ID, -1 for none |
 /// | 51 | 2 | producer epoch |
 /// | 53 | 4 | sequence number of the first record |
-/// | 57 | 4 | count of records, which follow |
+/// | 57 | 4 | record count |
 ///
 /// **Source:** Kafka's documentation, 5.3.1 "Record Batch" (message format 2).
 struct BatchHeader: Equatable, Sendable {
-  /// Of the head itself.
+  /// The size of the encoded batch header.
   static let headSizeBytes = 61
-  /// The checksum covers what comes from here on.
+  /// The offset of the first byte that the checksum covers.
   static let checksumStart = 21
   static let magic: UInt8 = 2
-  /// The fields in front of the size, and the size itself, which it does not count.
+  /// The size of the base offset and length fields, which the batch length excludes.
   static let framingSizeBytes = 12
 
   var baseOffset: Int64
-  /// Of the whole batch.
+  /// The size of the whole batch, including its header.
   var sizeBytes: Int
   var leaderEpoch: Int32
   var checksum: UInt32
@@ -48,16 +48,17 @@ struct BatchHeader: Equatable, Sendable {
   var isTransactional: Bool { attributes.contains(.transactional) }
   var isControl: Bool { attributes.contains(.control) }
 
-  /// When the tombstones and markers of the batch may go; nil before the first compaction.
+  /// The time after which the batch's tombstones and markers can be removed; nil before the first
+  /// compaction.
   var deleteHorizon: Int64? { attributes.contains(.hasDeleteHorizon) ? baseTimestamp : nil }
 
-  /// The sequence number of the last record; they go on at 0 behind the greatest.
+  /// The sequence number of the last record. Sequence numbers wrap around to 0 after `Int32.max`.
   var lastSequence: Int32 {
     baseSequence < 0 ? -1 : SequenceNumber.advance(baseSequence, by: lastOffsetDelta)
   }
 
-  /// Reads the head at the front of some bytes.
-  /// - Returns: nil if no batch begins there.
+  /// Decodes the header at the start of `bytes`.
+  /// - Returns: nil if the bytes do not start with a valid batch header.
   init?(_ bytes: UnsafeRawBufferPointer) {
     guard let base = bytes.baseAddress, bytes.count >= Self.headSizeBytes,
       base.load(fromByteOffset: 16, as: UInt8.self) == Self.magic
@@ -80,7 +81,7 @@ struct BatchHeader: Equatable, Sendable {
     else { return nil }
   }
 
-  /// Whether the batch that begins with this head is all there and as it was written.
+  /// Whether `bytes` contains the complete batch and its checksum matches.
   func isWhole(in bytes: UnsafeRawBufferPointer) -> Bool {
     guard bytes.count >= sizeBytes else { return false }
     let body = UnsafeRawBufferPointer(rebasing: bytes[Self.checksumStart..<sizeBytes])
@@ -88,18 +89,18 @@ struct BatchHeader: Equatable, Sendable {
   }
 }
 
-/// What kind of batch it is.
+/// The attribute flags of a record batch.
 struct BatchAttributes: OptionSet, Equatable, Sendable {
   let rawValue: UInt16
 
-  /// The broker has set the timestamps.
+  /// The timestamps were set by the broker (LogAppendTime).
   static let logAppendTime = BatchAttributes(rawValue: 1 << 3)
   static let transactional = BatchAttributes(rawValue: 1 << 4)
-  /// The batch holds the end of a transaction, and nothing for consumers.
+  /// The batch contains a transaction marker and no records for consumers.
   static let control = BatchAttributes(rawValue: 1 << 5)
   static let hasDeleteHorizon = BatchAttributes(rawValue: 1 << 6)
 
-  /// The lowest three bits.
+  /// The compression type, stored in the lowest three bits.
   var compression: CompressionType? { CompressionType(rawValue: rawValue & 7) }
 
   init(rawValue: UInt16) { self.rawValue = rawValue }
@@ -107,7 +108,7 @@ struct BatchAttributes: OptionSet, Equatable, Sendable {
   init(_ compression: CompressionType) { self.init(rawValue: compression.rawValue) }
 }
 
-/// Sequence numbers of a producer: from 0 to the greatest 32-bit number, and on at 0.
+/// Arithmetic on producer sequence numbers, which wrap around from `Int32.max` to 0.
 enum SequenceNumber {
   static func advance(_ sequence: Int32, by count: Int32) -> Int32 {
     Int32((Int64(sequence) + Int64(count)) & Int64(Int32.max))

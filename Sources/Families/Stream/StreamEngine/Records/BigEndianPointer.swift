@@ -1,6 +1,6 @@
-/// Kafka's numbers have their highest byte first.
+/// Big-endian access to raw memory. Kafka encodes all fixed-width integers in this byte order.
 extension UnsafeRawPointer {
-  /// The number that begins at a place, aligned or not.
+  /// Loads a big-endian integer at a byte offset, which may be unaligned.
   @inline(__always)
   func bigEndian<Number: FixedWidthInteger & BitwiseCopyable>(
     at offset: Int, as type: Number.Type = Number.self
@@ -10,7 +10,7 @@ extension UnsafeRawPointer {
 }
 
 extension UnsafeMutableRawPointer {
-  /// Puts a number at a place, aligned or not.
+  /// Stores a big-endian integer at a byte offset, which may be unaligned.
   @inline(__always)
   func store<Number: FixedWidthInteger & BitwiseCopyable>(bigEndian value: Number, at offset: Int) {
     storeBytes(of: value.bigEndian, toByteOffset: offset, as: Number.self)

@@ -1,11 +1,11 @@
 import Compression
 
-/// The compression of a batch's records, with Kafka's numbers and names.
+/// A batch's compression codec, with Kafka's IDs and names.
 enum CompressionType: UInt16, CaseIterable, Sendable {
   case none = 0
   case gzip, snappy, lz4, zstd
 
-  /// The limit on the decompressed records of one batch.
+  /// The maximum decompressed size of one batch's records.
   static let decompressedSizeBytesMax = 256 << 20
 
   var name: String {

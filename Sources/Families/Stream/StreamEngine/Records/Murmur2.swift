@@ -1,4 +1,4 @@
-/// The hash that Kafka's clients choose partitions by.
+/// The hash function that Kafka's clients use to partition records by key.
 ///
 /// **Source:** Austin Appleby, MurmurHash2; the seed is that of Kafka's `Utils.murmur2`.
 enum Murmur2 {
@@ -32,7 +32,7 @@ enum Murmur2 {
 
   static func hash(_ bytes: [UInt8]) -> Int32 { bytes.withUnsafeBytes { hash($0) } }
 
-  /// Where a key goes: the same partition always, as long as their number stays.
+  /// Returns a key's partition, which is stable as long as the partition count does not change.
   static func partition(of key: [UInt8], among count: Int) -> Int {
     Int(hash(key) & Int32.max) % max(1, count)
   }

@@ -1,6 +1,6 @@
 import UnicodeText
 
-/// Values by name or key. As in Kafka, two names are equal only if their bytes are.
+/// A dictionary keyed by name. As in Kafka, names are compared bytewise.
 typealias NameTable<Value> = [ExactText: Value]
 
 extension Dictionary where Key == ExactText {

@@ -1,18 +1,18 @@
 import Compression
 import EngineAPI
 
-/// Walks over the records of one batch, without copying them.
+/// Iterates over the records of one batch without copying them.
 struct RecordCursor {
-  /// One record; what it points at is valid while the batch is.
+  /// A borrowed record. Its pointers are valid only as long as the batch is.
   struct View {
     var offset: Int64
     var timestamp: Int64
     var key: UnsafeRawBufferPointer?
     var value: UnsafeRawBufferPointer?
-    /// Encoded, with their count.
+    /// The encoded record headers, including their count.
     var headers: UnsafeRawBufferPointer
 
-    /// A copy that stays.
+    /// An owned copy of the record.
     var message: Message {
       Message(
         offset: offset, timestamp: timestamp, key: key.map { Array($0) },
@@ -23,12 +23,12 @@ struct RecordCursor {
   private let bytes: UnsafeRawBufferPointer
   private let baseOffset: Int64
   private let baseTimestamp: Int64
-  /// The broker's time, where that counts for all records.
+  /// The broker's append time, if it overrides the timestamps of all records.
   private let appendTime: Int64?
   private var place = 0
   private var left: Int32
 
-  /// - Parameter records: what follows the head, unpacked.
+  /// - Parameter records: the decompressed bytes after the batch header.
   private init(_ header: BatchHeader, records: UnsafeRawBufferPointer) {
     bytes = records
     baseOffset = header.baseOffset
@@ -37,7 +37,7 @@ struct RecordCursor {
     left = header.recordCount
   }
 
-  /// Hands out a cursor over a whole batch.
+  /// Calls `body` with a cursor over a batch, decompressing the batch if necessary.
   /// - Throws: `CorruptRecordException` or `RecordTooLargeException` if decompression fails.
   static func withRecords<Result>(
     of batch: UnsafeRawBufferPointer, _ header: BatchHeader,
@@ -68,7 +68,7 @@ struct RecordCursor {
     }
   }
 
-  /// The next record; nil behind the last.
+  /// Returns the next record; nil after the last one.
   mutating func next() throws(EngineError) -> View? {
     guard left > 0 else { return nil }
     left -= 1
@@ -97,7 +97,7 @@ struct RecordCursor {
       place += 1
       return Int64(first >> 1) ^ -Int64(first & 1)
     }
-    // Most sizes, and most offsets within a batch, have two bytes.
+    // Fast path for two-byte varints, which covers most sizes and offset deltas.
     if place + 1 < bytes.count, bytes[place + 1] < 0x80 {
       let number = Int64(first & 0x7F) | Int64(bytes[place + 1]) << 7
       place += 2
@@ -106,7 +106,7 @@ struct RecordCursor {
     return Varint.readSigned(bytes, at: &place)
   }
 
-  /// Bytes that may be missing: two kinds of nothing.
+  /// A nullable byte string. The wrapper distinguishes a null value from a decoding failure.
   private struct Sized {
     var bytes: UnsafeRawBufferPointer?
   }

@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// The end of a transaction in a partition's log: a control batch with one record.
+/// A commit or abort marker: a control batch with one record that ends a transaction in a
+/// partition.
 ///
 /// | part | bytes |
 /// | --- | --- |
@@ -18,7 +19,7 @@ struct TransactionMarker: Equatable, Sendable {
     return Message(timestamp: 0, key: [0, 0, 0, isCommit ? 1 : 0], value: value)
   }
 
-  /// The whole batch.
+  /// Encodes the marker as a complete control batch.
   func batch(
     at offset: Int64, producerID: Int64, producerEpoch: Int16, timestamp: Int64
   ) -> [UInt8] {
@@ -47,7 +48,7 @@ struct TransactionMarker: Equatable, Sendable {
     coordinatorEpoch = start.bigEndian(at: 2)
   }
 
-  /// Reads a whole control batch; nil for one whose record compaction has taken out.
+  /// Decodes a control batch; nil if compaction has removed its record.
   init?(batch: UnsafeRawBufferPointer, _ header: BatchHeader) {
     do throws(EngineError) {
       let record = try RecordCursor.withRecords(of: batch, header) {

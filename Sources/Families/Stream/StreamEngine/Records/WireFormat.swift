@@ -1,22 +1,22 @@
 import EngineAPI
 
-/// Kafka's own records (offsets, groups, transactions) in the types of its protocol.
+/// Kafka protocol types, used to encode internal records for offsets, groups and transactions.
 extension [UInt8] {
-  /// Its size in two bytes, then the text; the size -1 alone is none.
+  /// Appends a nullable string with a two-byte length prefix; null is length -1.
   mutating func append(wire text: String?) {
     guard let text else { return append(bigEndian: Int16(-1)) }
     append(bigEndian: Int16(clamping: text.utf8.count))
     append(contentsOf: text.utf8.prefix(Int(Int16.max)))
   }
 
-  /// Its size in four bytes, then the bytes.
+  /// Appends bytes with a four-byte length prefix.
   mutating func append(wireBytes bytes: [UInt8]) {
     append(bigEndian: Int32(clamping: bytes.count))
     append(contentsOf: bytes)
   }
 }
 
-/// Takes such types off the front of bytes; nil where they end too soon.
+/// Reads Kafka protocol types from a buffer. Each method returns nil if the input is truncated.
 struct WireReader {
   private let bytes: UnsafeRawBufferPointer
   private var place = 0
@@ -32,7 +32,7 @@ struct WireReader {
     return base.bigEndian(at: place, as: type)
   }
 
-  /// A text; one that is none reads as empty.
+  /// Reads a string. A null string reads as empty.
   mutating func text() -> String? {
     guard let size = number(Int16.self), Int(size) <= bytes.count - place else { return nil }
     guard size > 0 else { return "" }

@@ -3,11 +3,11 @@ import EngineAPI
 /// Reads records from a real Kafka.
 extension RelayedCluster {
   private static let fetchSizeBytes = Value.int32(1 << 20)
-  /// Records that one statement reads where it does not say `max`.
+  /// The default number of records that a statement reads when `max` is not given.
   private static let usualCountMax = 100_000
 
-  /// With a group it starts at the committed offsets, and commits what it has read. It does not
-  /// join the group, so the broker refuses the commit while the group has members.
+  /// With a group, starts at the committed offsets and commits the new positions. It does not join
+  /// the group, so the broker rejects the commit while the group has members.
   func consume(_ call: Call) throws(EngineError) -> Outcome {
     guard call.arguments.option("wait") == nil else { throw .onlyHere("wait=") }
     let topic = try topic(try call.word(0, "a topic").text)
@@ -50,7 +50,8 @@ extension RelayedCluster {
         RecordFeed(polled), showsHeaders: try call.arguments.flag("headers"), notices: notices))
   }
 
-  /// Where to start without a valid committed offset; nil for `auto.offset.reset=none`.
+  /// Returns the start position to use without a valid committed offset; nil for
+  /// `auto.offset.reset=none`.
   private static func startPosition(_ call: Call, hasGroup: Bool) throws(EngineError)
     -> OffsetChoice?
   {
@@ -72,7 +73,8 @@ extension RelayedCluster {
   ) throws(EngineError) -> Int64 {
     let end = try offset(.end, in: topic, partition, isCommittedOnly: isCommittedOnly)
     var position = start
-    // A start past the end is fetched too, so that the broker says whether it is out of range.
+    // Fetch even if the start is past the end, so that the broker reports whether it is out of
+    // range.
     while position < end || position == start && start > end, polled.count < countMax {
       let fetched = try fetch(topic, partition, from: position, isCommittedOnly: isCommittedOnly)
       guard fetched.nextOffset > position else { break }
@@ -90,11 +92,12 @@ extension RelayedCluster {
     let part = try ask(
       "Fetch", [size, .init("isolation", isCommittedOnly ? 1 : 0), .init("epoch", -1)], of: topic,
       partition, [size, .init("offset", .int64(offset)), .init("start", -1)])
-    // Transactions that were aborted, by their first offsets; each lasts to its producer's marker.
+    // The aborted transactions with their first offsets. Each extends to its producer's next
+    // marker.
     var aborted = part.list("aborted").map { ($0.integer("producer"), $0.integer("first")) }
     var fetched = PartitionLog.Fetched(nextOffset: offset)
     var rest = part.bytes("records")[...]
-    // The last batch may be cut off.
+    // The last batch may be truncated.
     while let header = rest.withUnsafeBytes({ BatchHeader($0) }), header.sizeBytes <= rest.count {
       let batch = rest.prefix(header.sizeBytes)
       rest = rest.dropFirst(header.sizeBytes)

@@ -1,8 +1,9 @@
 import EngineAPI
 
-/// Consumer groups of a real Kafka, seen from outside.
+/// Administers the consumer groups of a real Kafka cluster.
 extension RelayedCluster {
-  /// Each broker knows the groups that it coordinates.
+  /// Lists groups by querying every broker, because each reports only the groups that it
+  /// coordinates.
   func listGroups() throws(EngineError) -> Outcome {
     let groups = try retrying { (_) throws(EngineError) in
       var groups: [MessageFields] = []
@@ -49,7 +50,7 @@ extension RelayedCluster {
     return call.done("Deleted group \(name).")
   }
 
-  /// - Parameter topic: nil for all that the group has read.
+  /// - Parameter topic: nil for all topics with committed offsets.
   func committed(by group: String, in topic: Topic?) throws(EngineError) -> [TopicPartition: Int64]
   {
     let topics = topic.map { topic -> Value in

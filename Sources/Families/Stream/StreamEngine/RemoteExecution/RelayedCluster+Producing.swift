@@ -63,7 +63,7 @@ extension RelayedCluster {
     return .records([Record(fields)])
   }
 
-  /// The batch header with a new producer ID, or with none if the broker denies it.
+  /// Returns the batch header fields with a new producer ID, or with none if the broker denies one.
   private func producerFrame() throws(EngineError) -> BatchBuilder.Frame {
     do throws(EngineError) {
       return try retrying { (_) throws(EngineError) in

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Topics of a real Kafka.
+/// Administers the topics of a real Kafka cluster.
 extension RelayedCluster {
   /// Sends a change of one topic to the controller.
   private func change(topic name: String, by message: String, _ topic: Value) throws(EngineError) {
@@ -16,7 +16,7 @@ extension RelayedCluster {
     let settings = try TopicCommands.changes(call.arguments, TopicKeys.all).compactMap { change in
       change.value.map { ["name": .text(change.name), "value": .text($0)] as Value }
     }
-    // -1 leaves it to the broker.
+    // -1 selects the broker's default.
     let count = try call.arguments.number("partitions", as: Int32.self) ?? -1
     let copies = try call.arguments.number("replication.factor", as: Int16.self) ?? -1
     let topic: Value = [

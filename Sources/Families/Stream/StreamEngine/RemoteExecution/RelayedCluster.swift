@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// The brokers of a real Kafka, for one statement: leaders are looked up anew for each.
+/// A client of a real Kafka cluster for one statement. Each statement looks up the leaders again.
 ///
-/// A request is three words: the broker as `host:port`, or nothing for any; the message's key and
-/// version, two bytes each; its fields. The answer is the fields of the response. Both are written
-/// and read by the schemas that serve Kafka's clients here, in the newest version that both sides
-/// know and that is not flexible. The words `pause` and a count wait before a retry.
+/// A request consists of three words: the broker as `host:port` (empty for any broker); the API key
+/// and version, two bytes each; and the request fields. The result is the response fields. Both use
+/// the schemas with which Loupe serves Kafka clients, in the newest non-flexible version that both
+/// sides support. The word `pause` followed by a count backs off before a retry.
 struct RelayedCluster {
-  /// How long a broker may take for a change.
+  /// The timeout in milliseconds for requests that change state on a broker.
   static let timeout = Value.int32(30_000)
 
   /// A topic, and the leader of each of its partitions. A retry updates the leaders.
@@ -19,7 +19,7 @@ struct RelayedCluster {
   }
 
   let server: any RemoteServer
-  /// By the keys of messages.
+  /// The versions that the broker supports, keyed by API key.
   private var versions: [Int64: ClosedRange<Int>] = [18: 0...0]
 
   init(_ server: any RemoteServer) throws(EngineError) {
@@ -30,7 +30,7 @@ struct RelayedCluster {
     }
   }
 
-  /// - Parameter place: of a broker; empty for any.
+  /// - Parameter address: the broker's `host:port`; empty for any broker.
   func ask(_ name: String, _ request: Value, at place: String = "") throws(EngineError)
     -> MessageFields
   {
@@ -53,7 +53,7 @@ struct RelayedCluster {
     }
   }
 
-  /// - Throws: what the field `error` of a part of an answer says.
+  /// - Throws: the error in the `error` field of a response part.
   func check(_ part: MessageFields, about subject: String) throws(EngineError) {
     let message = part.optionalText("message").flatMap { $0.isEmpty ? nil : $0 }
     if let error = DriverError.error(part.integer("error"), about: subject, message: message) {
@@ -61,7 +61,7 @@ struct RelayedCluster {
     }
   }
 
-  // Who leads what.
+  // Metadata and leader discovery.
 
   private static func place(of broker: MessageFields) -> String {
     "\(broker.text("host")):\(broker.integer("port"))"
@@ -85,7 +85,7 @@ struct RelayedCluster {
   }
 
   /// Sends a request to a group's coordinator, and checks the errors of its response.
-  /// - Parameter parts: the parts of the response that have an error code of their own.
+  /// - Parameter parts: returns the parts of the response that have their own error code.
   func askCoordinator(
     of group: String, _ name: String, _ request: Value, _ repetition: Repetition = .idempotent,
     parts: (MessageFields) -> [MessageFields]
@@ -125,12 +125,12 @@ struct RelayedCluster {
     return partitions.map { places[$0.integer("leader")] ?? "" }
   }
 
-  /// Asks the leader of one partition, and follows it when it changes.
+  /// Sends a request to a partition's leader, and retries with the new leader if it changes.
   /// - Parameters:
-  ///   - request: the message's own fields.
-  ///   - fields: those of the partition.
+  ///   - request: the request's top-level fields.
+  ///   - fields: the fields of the partition entry.
   ///   - noteFailure: receives the error of each attempt that was sent.
-  /// - Returns: what the answer says of the partition.
+  /// - Returns: the partition's entry in the response.
   func ask(
     _ name: String, _ request: [Value.Field], of topic: Topic, _ partition: Int,
     _ fields: [Value.Field], _ repetition: Repetition = .idempotent,
@@ -167,7 +167,7 @@ struct RelayedCluster {
     }
   }
 
-  /// The offset that a person means.
+  /// Resolves a user-specified position to an offset.
   func offset(
     _ choice: OffsetChoice, in topic: Topic, _ partition: Int, isCommittedOnly: Bool = false
   ) throws(EngineError) -> Int64 {
@@ -185,7 +185,7 @@ struct RelayedCluster {
       let found = try listed(max(0, time))
       return found < 0 ? try listed(-1) : found
     case .shift(let count):
-      // A reader of its own stands at the end.
+      // Without a group, a shift is relative to the end of the partition.
       let (start, end) = (try listed(-2), try listed(-1))
       return count < 0 ? max(start, end &+ count) : end
     }

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Commands at a real Kafka are those that need no state in the client: topics, sending, reading,
-/// and what groups have committed.
+/// Runs commands against a real Kafka cluster. Only those without client state are supported: topic
+/// administration, producing, reading, and committed offsets.
 extension StreamSession: RemoteExecution {
   private typealias Handler = @Sendable (RelayedCluster, Call) throws(EngineError) -> Outcome
 
@@ -17,7 +17,7 @@ extension StreamSession: RemoteExecution {
     "group.describe": { cluster, call throws(EngineError) in try cluster.describeGroup(call) },
     "group.delete": { cluster, call throws(EngineError) in try cluster.deleteGroup(call) },
   ]
-  /// They compute, and ask no broker.
+  /// Commands that run locally and need no broker.
   private static let unrelayed = ["murmur2", "partition", "assign"]
 
   func relay(_ statement: Span<UInt8>, parameters: Parameters, to server: any RemoteServer)
@@ -46,7 +46,7 @@ extension StreamSession: RemoteExecution {
       let honored = [ClientKeys.offsetReset.name, ClientKeys.isolation.name]
       for key in call.command.settings where !honored.contains(key.name) {
         guard let value = call.arguments.text(key.name) else { continue }
-        // A real broker is always asked to wait for all replicas.
+        // Requests to a real broker always use `acks=all`.
         if key.name == ClientKeys.acks.name, ["all", "-1"].contains(value) { continue }
         throw .onlyHere("\(key.name)=")
       }

@@ -7,27 +7,27 @@ package struct CommandDescription {
   package var name: String?
   /// The first argument, which is a topic or a partition for most commands.
   package var subject = ""
-  /// The names of the options that it has.
+  /// The names of the command's options.
   package var optionNames: [String] = []
   package var key: [UInt8]?
   /// The partition that the command names, or that its key hashes to, as `orders/0`. Nil if there
   /// is no such partition.
   package var partition: String?
-  /// The text without comments and its terminator; nil if the command came as words.
+  /// The text without comments and its terminator; nil if the command was passed as words.
   package var text: [UInt8]?
   /// The offset in the text after the first argument.
   package var subjectEnd = 0
 }
 
-/// What the shard router needs from a session at a broker.
+/// The interface that the shard router needs from a broker's session.
 package protocol BrokerSession: Session, TopicDirectory {
   func describe(text: [UInt8]) throws(EngineError) -> CommandDescription
   func describe(words: [[UInt8]]) throws(EngineError) -> CommandDescription
   /// The partitions of all topics that are not internal, in order.
   var partitions: [(topic: String, number: Int, offsets: Range<Int64>)] { get }
   var createsMissingTopics: Bool { get }
-  /// How many records other brokers have returned for the running command. They count toward its
-  /// limit.
+  /// The number of records that other brokers have returned for the running command. They count
+  /// toward its limit.
   var recordCountFromOtherBrokers: Int { get set }
 }
 

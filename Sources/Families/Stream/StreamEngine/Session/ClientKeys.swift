@@ -1,8 +1,8 @@
-/// The settings of a session as a producer and as a consumer, by Kafka's names. `set` changes them,
-/// and an option of a statement says otherwise for that statement.
+/// A session's producer and consumer settings, with Kafka's names. `set` changes them, and a
+/// statement's options override them for that statement.
 ///
 /// **Source:** Kafka 3.7's documentation, 3.3 "Producer Configs" and 3.4 "Consumer Configs".
-/// **Differs:** two time-outs, since a person types slower than a program sends.
+/// **Differs:** two timeouts have other defaults, because interactive use is slower than a program.
 enum ClientKeys {
   static let acks = ConfigurationKey.word(
     "acks", "all", of: ["all", "-1", "1", "0"],

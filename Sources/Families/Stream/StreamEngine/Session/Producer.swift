@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// What a session is as a producer: its number, where it stands in each partition, what waits to be
-/// sent.
+/// A session's producer state: its ID, its sequence number in each partition, and its buffered
+/// records.
 struct Producer: Equatable {
-  /// Records that wait for others (`linger.ms`).
+  /// Records buffered for one partition until `linger.ms` expires.
   struct Waiting: Equatable {
     var partition: TopicPartition
     var messages: [Message]
@@ -12,17 +12,17 @@ struct Producer: Equatable {
     var sizeBytes: Int { messages.reduce(0) { $0 + $1.sizeBytes } }
   }
 
-  /// Where records without a key go, and how much has gone there.
+  /// The sticky partition for records without a key, and the bytes sent to it so far.
   struct Sticky: Equatable {
     var partition: Int
     var sizeBytes: Int
   }
 
-  /// Nil before the first record, and for one without idempotence.
+  /// The producer ID and epoch; nil before the first record, and if the producer is not idempotent.
   var identity: ProducerIdentity?
   /// The next sequence number in each partition.
   var sequences: [LogPlace: Int32] = [:]
-  /// Set by `transaction init`.
+  /// The transactional ID, set by `transaction init`.
   var transactionalID: String?
   var isInTransaction = false
   var sticky: [String: Sticky] = [:]
@@ -30,7 +30,7 @@ struct Producer: Equatable {
 
   var deadline: Int64? { waiting.map(\.deadline).min() }
 
-  /// Becomes the producer that a coordinator has named.
+  /// Adopts the identity that a coordinator assigned, and resets the sequence numbers.
   mutating func begin(as identity: ProducerIdentity, transactionalID: String?) {
     self.identity = identity
     self.transactionalID = transactionalID

@@ -1,14 +1,14 @@
 import EngineAPI
 import TextAnalysis
 
-/// Where statements end.
+/// Finds the end of a statement in the input.
 ///
-/// | begins with | ends |
+/// | starts with | ends at |
 /// | --- | --- |
-/// | a command | with its line, unless a quote, a bracket or a backslash holds it open |
-/// | `SELECT`, `CREATE`, `INSERT`, `DROP` | with `;` |
-/// | `SHOW`, `DESCRIBE` … | with `;`, or with their line |
-/// | a console producer | with an empty line, or where its `<<EOF` says: its messages are part of it |
+/// | a command | the end of the line, unless a quote, a bracket or a backslash continues it |
+/// | `SELECT`, `CREATE`, `INSERT`, `DROP` | `;` |
+/// | `SHOW`, `DESCRIBE` … | `;` or the end of the line |
+/// | a console producer | an empty line or the `<<EOF` delimiter, after its messages |
 enum StatementScanner {
   private static let longQueryWords: Set<String> = ["create", "select", "insert", "drop"]
   private static let shortQueryWords: Set<String> = [
@@ -36,14 +36,14 @@ enum StatementScanner {
     return isAtEnd ? .statement(byteCount: text.count) : .incomplete
   }
 
-  /// The statement itself: without blanks and comments in front, and blanks behind.
+  /// Returns the statement without leading whitespace and comments, or trailing whitespace.
   static func body(of text: [UInt8]) -> [UInt8] {
     let start = skipBlanks(text)
     let end = text.lastIndex { !ASCII.isSpace($0) } ?? start
     return start <= end && start < text.count ? Array(text[start...end]) : []
   }
 
-  /// Behind blanks and whole lines that are comments.
+  /// Returns the offset after leading whitespace and comment lines.
   private static func skipBlanks(_ text: [UInt8]) -> Int {
     var place = 0
     while place < text.count {
@@ -61,7 +61,7 @@ enum StatementScanner {
     return place
   }
 
-  /// Whether a statement is one of the query language.
+  /// Whether a statement belongs to the query language.
   static func isQuery(_ text: [UInt8]) -> Bool {
     guard let word = firstWord(text) else { return false }
     return longQueryWords.contains(word) || isShortQuery(text, word)
@@ -74,7 +74,7 @@ enum StatementScanner {
     return text.dropFirst(word.utf8.count).first { !ASCII.isSpace($0) } == UInt8(ascii: "'")
   }
 
-  /// In small letters; nil for one that is too long, or goes on with a sign.
+  /// Returns the first word in lowercase; nil if it is too long or is not followed by whitespace.
   private static func firstWord(_ text: [UInt8]) -> String? {
     let letters = text.prefix(12).prefix { ASCII.isLetter($0) }
     guard letters.count < text.count, ASCII.isSpace(text[letters.count]) else { return nil }
@@ -123,7 +123,7 @@ enum StatementScanner {
     return nil
   }
 
-  /// Messages follow line by line.
+  /// Finds the end of a console producer's input, which has one message per line.
   private static func endOfMessages(_ text: [UInt8], from start: Int, isAtEnd: Bool) -> Int? {
     guard let first = endOfLine(text, from: start) else { return nil }
     let mark = KafkaCLILine.endMark(of: text[start..<first])

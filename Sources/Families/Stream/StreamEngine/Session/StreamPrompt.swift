@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What a person sees while typing: names of commands, topics and groups, options, colours.
+/// Prompt support: syntax highlighting, and completion of commands, topics, groups and options.
 final class StreamPrompt: Prompting {
   private static let candidatesMax = 100
 
@@ -12,7 +12,7 @@ final class StreamPrompt: Prompting {
     manual = ManualPrompt(StreamManual.manual)
   }
 
-  /// `(TX)` while a transaction is open, the group of the consumer that `poll` means.
+  /// The prompt suffix: the current consumer group, and `(TX)` while a transaction is open.
   var promptMark: String {
     let group = session.currentGroup.map { "[\($0)]" } ?? ""
     return session.producer.isInTransaction ? "\(group)(TX)" : group
@@ -73,7 +73,7 @@ final class StreamPrompt: Prompting {
     return TopicKeys.key(named: key)?.summary ?? ClientKeys.key(named: key)?.summary ?? ""
   }
 
-  /// What the first word of a command may be: as its syntax calls it.
+  /// Returns the completions for a command's first argument, based on its syntax.
   private func places(of command: Command) -> [String] {
     let broker = session.engine.broker
     if command.syntax.hasPrefix("TOPIC/PARTITION") {

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Being a consumer.
+/// A session's consumer subscriptions.
 extension StreamSession {
-  /// The session's consumer in a group, subscribed to some topics; it joins if it is new, or if it
-  /// wants more than before.
+  /// Subscribes the session's consumer in a group to topics. It joins the group if it is new or its
+  /// subscription has changed.
   func subscribe(
     to topics: [String], group: String, _ configuration: Configuration, isExactly: Bool = false
   ) throws(EngineError) -> Consumer {
@@ -39,7 +39,7 @@ extension StreamSession {
     return consumer
   }
 
-  /// Ends the session's consumer in a group.
+  /// Closes the session's consumer in a group.
   func unsubscribe(from group: String, isCommitting: Bool = true) throws(EngineError) {
     guard let consumer = consumers.removeValue(forKey: group) else { return }
     if currentGroup == group { currentGroup = consumers.sortedNames.first }

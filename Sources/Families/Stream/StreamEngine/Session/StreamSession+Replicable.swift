@@ -11,13 +11,13 @@ extension Call {
   }
 }
 
-/// `acks` and `min.insync.replicas`, for a cluster that runs this engine.
+/// Applies `acks` and `min.insync.replicas` when a cluster replicates this engine.
 extension StreamSession: Replicable {
   /// Whether no other node has the data.
   var isAlone: Bool { replicaPlaces == .single && engine.broker.gateway == nil }
 
-  /// Says who has to have some records before they are acknowledged.
-  /// - Throws: `NotEnoughReplicasException`; then none has been appended.
+  /// Records which replicas must have the records before they are acknowledged.
+  /// - Throws: `NotEnoughReplicasException`, before any record is appended.
   func demandReplicas(of shipments: [Shipment], _ delivery: Delivery) throws(EngineError) {
     if engine.broker.cluster != nil {
       effects.waitsForReplicas = delivery.isSynced

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Sending: from records to batches, numbered and joined to a transaction where there is one.
+/// The send path: builds batches, assigns sequence numbers, and adds them to an open transaction.
 extension StreamSession {
-  /// Records for one partition.
+  /// The records to send to one partition.
   struct Shipment {
     var log: PartitionLog
     var messages: [Message]
@@ -10,27 +10,28 @@ extension StreamSession {
     var sizeBytes: Int { messages.reduce(0) { $0 + $1.sizeBytes } }
   }
 
-  /// How records are sent.
+  /// The producer settings that control how records are sent.
   struct Delivery {
     var acks = "all"
     var isIdempotent = true
     var compression = CompressionType.none
     var batchSizeBytes = 16_384
 
-    /// Answered when it is durable.
+    /// Whether records are acknowledged only once they are durable (`acks=all`).
     var isSynced: Bool { acks == "all" || acks == "-1" }
   }
 
-  /// Sends records: all of them in one step, unless they are many.
-  /// - Parameter set: what has to be done before, in the same step.
-  /// - Returns: where each shipment is.
+  /// Sends records atomically, unless there are so many that they need several batches.
+  /// - Parameter set: changes to commit first, atomically with the records.
+  /// - Returns: the partition and offsets of each element of `shipments`.
   @discardableResult
   func send(
     _ shipments: [Shipment], _ delivery: Delivery, with set: ChangeSet = ChangeSet()
   ) throws(EngineError) -> [Placement] {
     var set = set
     try demandReplicas(of: shipments, delivery)
-    // Many records go out in several batches, of which none may be stored if one is invalid.
+    // Validate everything first: a large send uses several batches, and none may be stored if one
+    // is invalid.
     for shipment in shipments {
       for message in shipment.messages {
         try shipment.log.checkRecord(
@@ -62,7 +63,7 @@ extension StreamSession {
     return placements
   }
 
-  /// The producer that numbers records; nil for one that does not.
+  /// Returns the producer's identity, allocating one if necessary; nil if it is not idempotent.
   private func identify(
     _ delivery: Delivery, in set: inout ChangeSet
   ) throws(EngineError) -> ProducerIdentity? {
@@ -82,7 +83,8 @@ extension StreamSession {
       isTransactional: self.producer.isInTransaction, compression: delivery.compression)
   }
 
-  /// In a cluster the leader's state counts, because a failover can have lost the last batches.
+  /// In a cluster the leader's state is authoritative, because a failover may have lost the last
+  /// batches.
   private func nextSequence(of identity: ProducerIdentity, in log: PartitionLog) -> Int32 {
     guard log.replica != nil else { return producer.sequences[log.place] ?? 0 }
     guard let entry = log.producers.entries[identity.id], entry.epoch == identity.epoch,
@@ -98,7 +100,7 @@ extension StreamSession {
       sequence, by: Int32(truncatingIfNeeded: count))
   }
 
-  /// Sends batch after batch to the partition's file.
+  /// Sends a large number of records as consecutive batches, directly to the partition's file.
   private func sendMany(
     _ shipment: Shipment, _ delivery: Delivery, _ producer: ProducerIdentity?
   ) throws(EngineError) -> Placement {
@@ -128,7 +130,7 @@ extension StreamSession {
 
   // MARK: - Lingering
 
-  /// Keeps a record until others have come, or its time is up.
+  /// Buffers a record until more arrive or `linger.ms` expires.
   func linger(_ message: Message, for log: PartitionLog, milliseconds: Int64) {
     if let index = producer.waiting.firstIndex(where: { $0.partition == log.name }) {
       producer.waiting[index].messages.append(message)
@@ -139,7 +141,7 @@ extension StreamSession {
     }
   }
 
-  /// Sends what has waited long enough.
+  /// Sends the buffered records whose linger time has expired.
   func sendDue() throws(EngineError) {
     let now = engine.now
     let before = producer
@@ -151,7 +153,7 @@ extension StreamSession {
     }
   }
 
-  /// Sends records that wait.
+  /// Sends the buffered records that `isDue` selects; by default, all of them.
   func sendWaiting(_ isDue: (Producer.Waiting) -> Bool = { _ in true }) throws(EngineError) {
     let due = producer.waiting.filter(isDue)
     guard !due.isEmpty else { return }
@@ -164,7 +166,7 @@ extension StreamSession {
     try send(shipments, delivery(configuration))
   }
 
-  /// How the settings want records to be sent.
+  /// Derives the delivery options from the client settings.
   func delivery(_ configuration: Configuration) -> Delivery {
     Delivery(
       acks: configuration.text(ClientKeys.acks),
@@ -176,7 +178,7 @@ extension StreamSession {
 }
 
 extension Broker {
-  /// Appends one of many batches, in a new segment where the active one is full.
+  /// Appends one batch of a bulk send, rolling the active segment first if it is full.
   func appendMany(
     _ batch: UnsafeRawBufferPointer, to partition: PartitionLog, isSynced: Bool
   ) throws(EngineError) {

@@ -1,24 +1,24 @@
 import EngineAPI
 import Storage
 
-/// One client of the broker: a producer, and a consumer in as many groups as it likes.
+/// One client of the broker: a producer, and a consumer in any number of groups.
 final class StreamSession: Session {
   let name: String
   unowned let engine: StreamEngine
-  /// What `set` has set.
+  /// The client settings changed by `set`.
   var configuration = Configuration()
   var producer = Producer()
-  /// By group.
+  /// The session's consumers, keyed by group.
   var consumers: NameTable<Consumer> = [:]
-  /// The group that `poll` and `commit` mean where they name none.
+  /// The default group for `poll` and `commit`.
   var currentGroup: String?
-  /// What the last statement did, for `\why`.
+  /// A trace of the last statement, for `\why`.
   var path: StatementPath?
-  /// What the last statement asked of a cluster.
+  /// The replication that the last statement requires from a cluster.
   var replicationDemand: ReplicationDemand?
   var replicaPlaces = ReplicaPlaces.single
   var recordCountFromOtherBrokers = 0
-  /// In a cluster: the broker that it is connected to, if it is connected to one.
+  /// The cluster broker that the session is connected to; nil if there is none.
   var node: Int?
   var isDriver = false
   var effects = StatementEffects()
@@ -59,14 +59,14 @@ final class StreamSession: Session {
   }
 
   /// Runs a command.
-  /// - Parameter text: the statement as it was typed, if it was.
+  /// - Parameter text: the statement as typed; empty if it was passed as words.
   func run(_ words: [Word], text: [UInt8] = []) throws(EngineError) -> Outcome {
     let call = try call(words, text: text)
     try call.checkCoordinator()
     return try call.command.run(call)
   }
 
-  /// The command that words name, with what follows its name.
+  /// Looks up the command that `words` start with, and parses its arguments.
   func call(_ words: [Word], text: [UInt8]) throws(EngineError) -> Call {
     guard let (command, wordCount) = CommandTable.shared.find(words) else {
       throw CommandTable.shared.unknown(words)
@@ -102,8 +102,8 @@ final class StreamSession: Session {
     return outcome
   }
 
-  /// Collects a statement's ``effects`` if the engine is part of a cluster. The cluster follows a
-  /// blocked statement itself, by ``isWaiting`` and the engine's events.
+  /// Collects a statement's ``effects`` if the engine is part of a cluster. The cluster tracks a
+  /// blocked statement itself, through ``isWaiting`` and the engine's events.
   private func inCluster(_ work: () throws(EngineError) -> Outcome) throws(EngineError) -> Outcome {
     guard let cluster = engine.broker.cluster else { return try work() }
     cluster.begin(self)
@@ -120,8 +120,8 @@ final class StreamSession: Session {
     for wait in cancelled { wait.cancel() }
   }
 
-  /// Ends as a client does that is closed: open transactions are aborted, records that wait are
-  /// sent, consumers say good-bye. What the disk refuses then is found by others in time.
+  /// Closes the session like a client: sends buffered records, aborts an open transaction, and
+  /// leaves its groups. Disk errors are ignored, because timeouts clean up later.
   func close() {
     cancelWait()
     do throws(EngineError) { try sendWaiting() } catch {}
@@ -142,7 +142,7 @@ final class StreamSession: Session {
 
   var prompting: (any Prompting)? { StreamPrompt(self) }
 
-  // MARK: - Images
+  // MARK: - Session images
 
   var savedState: [UInt8] {
     if configuration.isEmpty, producer == Producer(), consumers.isEmpty { return [] }

@@ -1,13 +1,13 @@
 import DataFormats
 import EngineAPI
 
-/// Rows of a file on their way into a topic, each a record whose value is a JSON object.
+/// Loads the rows of a file into a topic, each as a record whose value is a JSON object.
 ///
 ///     id,name          orders: key "7", value {"id":7,"name":"nut"}
 ///     7,nut    ──►
 ///
-/// A topic that is there already gets them in one transaction, so that a reader of
-/// committed records sees all of them or none.
+/// An existing topic is loaded in one transaction, so a `read_committed` consumer sees all rows or
+/// none.
 final class TopicLoader: DetailedLoader {
   let columns: [TableShape.Column]
   let target: String
@@ -61,7 +61,7 @@ final class TopicLoader: DetailedLoader {
     switch type {
     case .boolean: return .bool(["t", "true"].contains(text.lowercased()))
     case .integer, .decimal, .real, .json:
-      // What is no JSON, as `NaN` is none, stays a text.
+      // A value that is not valid JSON, such as `NaN`, is kept as a string.
       return (try? JSON(parsing: Array(cell))) ?? .string(text)
     default: return .string(text)
     }
@@ -87,7 +87,8 @@ extension StreamSession: ImportExportSupport {
     try TopicLoader(table, in: self)
   }
 
-  /// `\copy orders from FILE` sends its lines, `\copy orders to FILE` writes the values.
+  /// `\copy orders from FILE` produces the file's lines; `\copy orders to FILE` writes the record
+  /// values.
   func fileTransfer(_ text: String) throws(EngineError) -> FileTransfer? {
     let words = text.split(separator: " ").map(String.init)
     guard words.count == 3, ["from", "to"].contains(words[1].lowercased()) else {

@@ -4,9 +4,9 @@ import TextAnalysis
 /// One word of a statement.
 struct Word: Equatable, Sendable {
   var bytes: [UInt8]
-  /// It begins with a quote, so it is no option, whatever stands in it.
+  /// Whether the word starts with a quote, in which case it is never parsed as an option.
   var isQuoted = false
-  /// Where it stands, in UTF-8 offsets; empty for words that came split.
+  /// The word's range in the statement, in UTF-8 offsets; empty for pre-split words.
   var span = 0..<0
 
   var text: String { String(decoding: bytes, as: UTF8.self) }

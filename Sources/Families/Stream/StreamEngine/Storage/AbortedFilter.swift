@@ -1,12 +1,13 @@
-/// Tells, batch by batch in the order of the log, which ones belong to aborted transactions.
+/// Identifies the batches of aborted transactions. Batches must be passed in log order.
 ///
 /// **Source:** Kafka's consumer, `CompletedFetch.containsAbortMarker` and
 /// `consumeAbortedTransactionsUpTo`.
 struct AbortedFilter {
-  /// Those that no batch has come near yet, in the order of their ends.
+  /// The aborted transactions that the scan has not approached yet, sorted by last offset.
   private var ahead: ArraySlice<AbortedTransaction>
   private let spanMax: Int64
-  /// The others that have not ended, by producer. One producer's transactions do not overlap.
+  /// The aborted transactions near the scan position that have not ended, by producer. One
+  /// producer's transactions do not overlap.
   private var near: [Int64: ArraySlice<AbortedTransaction>] = [:]
 
   init(_ log: PartitionLog, from offset: Int64) {

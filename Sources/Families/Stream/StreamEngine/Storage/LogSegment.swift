@@ -1,21 +1,20 @@
 import EngineAPI
 
-/// A stretch of a partition's log with a file of its own: record batches, one after the other, and
-/// nothing else.
+/// A contiguous part of a partition's log. Its file contains only record batches, back to back.
 final class LogSegment {
   var summary: SegmentSummary
-  /// `3.orders-0-00000000000000000000.log`; the topic's number tells it from one of the same name
-  /// that was deleted.
+  /// A name such as `3.orders-0-00000000000000000000.log`. The topic number distinguishes it from a
+  /// deleted topic of the same name.
   let fileName: String
-  /// Open as long as it is in use.
+  /// The file handle, open while the segment is in use.
   var file: (any DiskFile)?
-  /// How much of it the file has been handed; the rest is in the log's buffer.
+  /// The bytes written to the file. The remainder is in the log's buffer.
   var writtenSizeBytes = 0
-  /// How much of it would survive a power cut.
+  /// The bytes that are synced and would survive a power failure.
   var syncedSizeBytes = 0
-  /// The file may hold more than what counts: what a torn or refused write has left.
+  /// Whether a torn or failed write may have left extra bytes at the end of the file.
   var hasLeftover = false
-  /// Nil until it is needed.
+  /// The segment's index; nil until first use.
   var index: SegmentIndex?
 
   init(_ summary: SegmentSummary, stem: String) {
@@ -34,7 +33,8 @@ final class LogSegment {
     return "\(stem)-\(digits)\(version)\(ending)"
   }
 
-  /// What the files of a partition begin with. Names are shortened: file systems have bounds.
+  /// Returns the prefix of a partition's file names. The topic name is truncated to fit file name
+  /// limits.
   static func stem(_ place: LogPlace, topic: String) -> String {
     "\(place.topicNumber).\(topic.prefix(100))-\(place.partition)"
   }

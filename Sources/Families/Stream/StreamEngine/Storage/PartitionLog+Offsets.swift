@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The timestamps that stand for a position in a ListOffsets request.
+/// The special timestamps that select a position in a ListOffsets request.
 enum OffsetTimestamp {
   static let latest: Int64 = -1
   static let earliest: Int64 = -2
@@ -9,7 +9,7 @@ enum OffsetTimestamp {
   static let earliestLocal: Int64 = -4
 }
 
-/// Looking up offsets by time.
+/// Offset lookup by timestamp.
 ///
 /// **Source:** Kafka's `UnifiedLog.fetchOffsetByTimestamp` and `legacyFetchOffsetsBefore`.
 extension PartitionLog {

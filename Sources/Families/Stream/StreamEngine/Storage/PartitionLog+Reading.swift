@@ -1,29 +1,31 @@
 import EngineAPI
 import Storage
 
-/// Reading: from an offset on, batch by batch.
+/// Reads a partition's batches and records from an offset.
 extension PartitionLog {
-  /// Pieces in which files are read: small ones first, as most readers want the newest records.
+  /// The first read size. Reads start small and grow, because most consumers fetch only the newest
+  /// records.
   private static let firstPieceSizeBytes = 64 << 10
   private static let pieceSizeBytesMax = 1 << 20
 
-  /// What a reader is given at most.
+  /// The limits on one fetch.
   struct FetchLimit {
     var recordCount = Int.max
-    /// The first batch is given whatever its size.
+    /// The size limit. The first batch is returned even if it exceeds the limit.
     var sizeBytes = 50 << 20
-    /// Charged for the records; nil where the limits are small.
+    /// The budget charged for the fetched records; nil if the limits are small.
     var budget: StatementBudget?
   }
 
-  /// What a reader was given, and where it goes on.
+  /// The records of a fetch, and the offset at which to continue.
   struct Fetched {
     var messages: [Message] = []
     var nextOffset: Int64
   }
 
-  /// The records from an offset on; those of transactions that were ended, if asked for only those.
-  /// - Throws: `OffsetOutOfRangeException` if the offset is not in the log, nor at its end.
+  /// Fetches records from an offset. With `isCommittedOnly`, skips open and aborted transactions.
+  /// - Throws: `OffsetOutOfRangeException` if the offset is below the log start or above the log
+  ///   end.
   func fetch(
     from offset: Int64, isCommittedOnly: Bool, limit: FetchLimit = FetchLimit()
   ) throws(EngineError) -> Fetched {
@@ -60,7 +62,7 @@ extension PartitionLog {
     return fetched
   }
 
-  /// The first record that is as late as a timestamp, or later; nil if there is none.
+  /// Returns the first record at or after a timestamp; nil if there is none.
   func find(timestamp: Int64) throws(EngineError) -> (offset: Int64, timestamp: Int64)? {
     let end = try readableEnd()
     var found: (Int64, Int64)?
@@ -84,7 +86,7 @@ extension PartitionLog {
     return found
   }
 
-  /// Hands out the batches that reach an offset or lie behind it, until the body has had enough.
+  /// Calls `body` with each batch that contains or follows `offset`, until it returns false.
   func visitBatches(
     from offset: Int64,
     _ body: (UnsafeRawBufferPointer, BatchHeader) throws(EngineError) -> Bool
@@ -103,20 +105,20 @@ extension PartitionLog {
     }
   }
 
-  /// The last segment that begins at an offset or in front of it.
+  /// Returns the index of the last segment whose base offset is at most `offset`.
   func segmentNumber(of offset: Int64) -> Int {
     let low = segments.partitionPoint { $0.summary.baseOffset <= offset }
     return max(0, low - 1)
   }
 
-  /// Hands out the batches of one segment.
-  /// - Returns: false if the body has had enough.
+  /// Calls `body` with the batches of one segment, starting at a byte position.
+  /// - Returns: false if `body` stopped the iteration.
   func visitBatches(
     of number: Int, from start: Int,
     _ body: (UnsafeRawBufferPointer, BatchHeader) throws(EngineError) -> Bool
   ) throws(EngineError) -> Bool {
     let segment = segments[number]
-    // What is appended meanwhile is not for this reader.
+    // Capture the current end, so that appends during the iteration are not visited.
     let (written, buffered) = (segment.writtenSizeBytes, segment === active ? buffer : [])
     var position = start
     var pieceSize = Self.firstPieceSizeBytes
@@ -152,8 +154,8 @@ extension PartitionLog {
     } catch { throw .storage(.device(error)) }
   }
 
-  /// Hands out the whole batches at the front of a piece.
-  /// - Returns: the bytes that they took, how many the next one needs, and whether to go on.
+  /// Calls `body` with each complete batch at the start of a chunk.
+  /// - Returns: the bytes consumed, the bytes that the next batch needs, and whether to continue.
   private static func visit(
     _ piece: ArraySlice<UInt8>, at position: Int, of segment: LogSegment,
     _ body: (UnsafeRawBufferPointer, BatchHeader) throws(EngineError) -> Bool
@@ -186,9 +188,9 @@ extension PartitionLog {
     .corruptRecord("file '\(segment.fileName)' is damaged at offset \(position)")
   }
 
-  // MARK: - The index
+  // MARK: - Segment index
 
-  /// The index of a segment, from its file, and completed where the segment has grown since.
+  /// Returns a segment's index, loading it from its file and indexing any batches appended since.
   func index(of segment: LogSegment) throws(EngineError) -> SegmentIndex {
     if let index = segment.index { return index }
     guard let number = segments.firstIndex(where: { $0 === segment }) else { return SegmentIndex() }
@@ -210,12 +212,12 @@ extension PartitionLog {
       else { return nil }
       return index
     } catch {
-      // It is made again from the segment.
+      // An unreadable index is rebuilt from the segment.
       return nil
     }
   }
 
-  /// Writes the index beside its segment, which must be durable up to where the index reaches.
+  /// Writes a segment's index file. The part of the segment that the index covers must be durable.
   func saveIndex(of segment: LogSegment) {
     guard let index = segment.index, !index.entries.isEmpty else { return }
     do throws(DiskError) {
@@ -223,7 +225,7 @@ extension PartitionLog {
       try file.truncate(toSizeBytes: 0)
       try file.write(index.encoded, at: 0)
     } catch {
-      // Without it the next process reads the segment once more.
+      // Ignore the error: the next process rebuilds the index from the segment.
     }
   }
 }

@@ -1,53 +1,53 @@
 import EngineAPI
 
-/// The log of one partition: record batches in the order of their offsets, cut into segments.
+/// The log of one partition: record batches in offset order, split into segments.
 ///
 ///     start                                                             end
 ///       │  ┌─ 0 … 999 ─┐┌─ 1000 … 1999 ─┐┌─ 2000 … ────────┬─────────┐   │
 ///       └─▶│  segment  ││    segment    ││  active, in file │ buffer  │◀──┘
 ///          └───────────┘└───────────────┘└──────────────────┴─────────┘
-///             closed: durable, never written again        ▲ also in the broker's log
+///             closed: durable and immutable               ▲ also in the broker's WAL
 ///
-/// Small batches stay in the buffer until the broker's log is shortened (`Broker+Checkpoint`);
-/// large ones go to the file at once.
+/// Small batches stay in the buffer until the next checkpoint (`Broker+Checkpoint`); large ones are
+/// written to the file immediately.
 ///
 /// Invariants:
-/// 1. Offsets only grow. There may be gaps: compaction takes records out, and records that were
+/// 1. Offsets only increase. There may be gaps, because compaction removes records and records
 ///    acknowledged before they were durable may be lost.
 /// 2. A closed segment is durable.
-/// 3. Offsets below ``startOffset`` are not read, whatever the files still hold.
+/// 3. Offsets below ``startOffset`` are never read, even if the files still contain them.
 ///
 /// **Source:** Kafka's `UnifiedLog` and `LocalLog`. On a single broker the high watermark is the
-/// end.
+/// log end offset.
 final class PartitionLog {
   let place: LogPlace
   let name: TopicPartition
   let disk: any Disk
   let stem: String
   var settings: TopicSettings
-  /// The last one is active.
+  /// The segments in offset order. The last one is the active segment.
   var segments: [LogSegment]
   private(set) var startOffset: Int64 = 0
   var producers = ProducerTable()
-  /// In the order of their ends.
+  /// The aborted transactions, sorted by last offset.
   private(set) var abortedTransactions: [AbortedTransaction] = []
-  /// The greatest distance between the first and the last offset of one of them.
+  /// The largest offset span of any aborted transaction.
   private(set) var abortedSpanMax: Int64 = 0
-  /// Grows whenever records may have been removed, which outdates an index of them.
+  /// Incremented whenever records may have been removed, which invalidates indexes built on them.
   private(set) var removalCount = 0
-  /// Compaction has seen everything in front of this offset.
+  /// The offset below which the log has been compacted.
   var cleanedOffset: Int64 = 0
-  /// What the last compaction has done, if this process has seen it.
+  /// The report of the last compaction in this process.
   var lastCleaning: LogCleaner.Report?
-  /// The end of the active segment, which its file has not been handed yet.
+  /// The tail of the active segment that has not been written to its file yet.
   private(set) var buffer: [UInt8] = []
-  /// A file has been made whose name a power cut might lose.
+  /// Whether a file was created whose directory entry has not been synced yet.
   var hasNewName = false
-  /// Records since the last sync.
+  /// The number of records appended since the last sync.
   var unflushedCount: Int64 = 0
-  /// The file may hold a whole batch that was refused.
+  /// Whether the file may contain a complete batch from a write that was reported as failed.
   private var hasRefusedBatch = false
-  /// What the file held when the process began has been read.
+  /// Whether recovery has scanned the active segment's file.
   var isRecovered = false
   /// Nil on a single broker.
   var replica: PartitionReplica?
@@ -65,10 +65,10 @@ final class PartitionLog {
 
   var active: LogSegment { segments[segments.count - 1] }
 
-  /// Where the next record goes.
+  /// The log end offset, which the next record receives.
   var endOffset: Int64 { active.summary.endOffset }
 
-  /// Where a reader of committed records has to stop.
+  /// The last stable offset (LSO), at which a `read_committed` consumer stops.
   var lastStableOffset: Int64 { min(producers.firstUnstableOffset ?? .max, highWatermark) }
 
   var sizeBytes: Int { segments.reduce(0) { $0 + $1.summary.sizeBytes } }
@@ -77,10 +77,10 @@ final class PartitionLog {
 
   var isEmpty: Bool { segments.count == 1 && active.summary.sizeBytes == 0 }
 
-  // MARK: - Changing
+  // MARK: - Appending and rolling
 
   /// Adds a batch to the active segment.
-  /// - Parameter isWritten: the file has it already.
+  /// - Parameter isWritten: whether the batch is already in the file.
   func accept(_ batch: UnsafeRawBufferPointer, _ header: BatchHeader, isWritten: Bool = false) {
     let segment = active
     segment.index?.note(
@@ -96,7 +96,7 @@ final class PartitionLog {
     noteProducer(of: batch, header)
   }
 
-  /// What a batch says of its producer.
+  /// Updates the producer state and the aborted transactions from a batch.
   func noteProducer(of batch: UnsafeRawBufferPointer, _ header: BatchHeader) {
     guard header.hasProducer else { return }
     guard header.isControl else { return producers.note(header) }
@@ -107,14 +107,14 @@ final class PartitionLog {
     abortedSpanMax = max(abortedSpanMax, aborted.lastOffset - aborted.firstOffset)
   }
 
-  /// Closes the active segment, which must be durable, and begins the next.
+  /// Closes the active segment, which must be durable, and starts a new one.
   func roll() {
     assert(buffer.isEmpty, "a segment is closed when its file has all of it")
     active.file = nil
     segments.append(LogSegment(SegmentSummary(baseOffset: endOffset), stem: stem))
   }
 
-  /// Whether a batch has to go into a new segment.
+  /// Whether a batch requires a new segment, because of size, age or offset range.
   func needsRoll(adding size: Int, timestamp: Int64) -> Bool {
     let summary = active.summary
     guard summary.sizeBytes > 0 else { return false }
@@ -128,13 +128,13 @@ final class PartitionLog {
     abortedSpanMax = transactions.map { $0.lastOffset &- $0.firstOffset }.max() ?? 0
   }
 
-  /// The aborted transactions that end at an offset or after it.
+  /// Returns the aborted transactions that end at or after an offset.
   func abortedTransactions(from offset: Int64) -> ArraySlice<AbortedTransaction> {
     abortedTransactions[abortedTransactions.partitionPoint { $0.lastOffset < offset }...]
   }
 
-  /// Takes other segments after a truncation. The buffer must be empty, and the producers' state
-  /// must be read again afterward.
+  /// Replaces the segments after a truncation. The buffer must be empty, and the producer state
+  /// must be rebuilt afterward.
   func restart(with kept: [LogSegment], startOffset: Int64) {
     (segments, self.startOffset, knownLastEpoch) = (kept, startOffset, nil)
     (producers, abortedTransactions) = (ProducerTable(), [])
@@ -145,7 +145,7 @@ final class PartitionLog {
     }
   }
 
-  /// Forgets everything in front of an offset.
+  /// Advances the log start offset, and drops the aborted transactions that end before it.
   func moveStart(to offset: Int64) {
     removalCount += 1
     startOffset = max(startOffset, offset)
@@ -158,7 +158,7 @@ final class PartitionLog {
 
   // MARK: - Files
 
-  /// Hands the buffer to the file. After an error the buffer is as before.
+  /// Writes the buffer to the file. On error the buffer is unchanged.
   func flush() throws(DiskError) {
     guard !buffer.isEmpty else { return }
     let bytes = buffer
@@ -167,7 +167,7 @@ final class PartitionLog {
     buffer.removeAll(keepingCapacity: bytes.count <= 1 << 20)
   }
 
-  /// Writes bytes behind all that the active segment's file holds.
+  /// Appends bytes to the active segment's file.
   func write(_ bytes: UnsafeRawBufferPointer) throws(DiskError) {
     let segment = active
     let file = try openForWriting(segment)
@@ -178,8 +178,8 @@ final class PartitionLog {
     }
   }
 
-  /// Takes out of the active file what does not count. It must be gone for good before anything is
-  /// acknowledged that stands at its place.
+  /// Truncates garbage from the end of the active file and syncs it. This must be durable before
+  /// any write at that position is acknowledged.
   func cutLeftover() throws(DiskError) {
     let segment = active
     guard segment.hasLeftover else { return }
@@ -191,21 +191,21 @@ final class PartitionLog {
     hasRefusedBatch = false
   }
 
-  /// Must have been called before anything is added.
+  /// Removes a failed batch from the file. Must be called before any append.
   func prepare() throws(DiskError) { if hasRefusedBatch { try cutLeftover() } }
 
   private func openForWriting(_ segment: LogSegment) throws(DiskError) -> any DiskFile {
     if let file = segment.file { return file }
     let isNew = segment.writtenSizeBytes == 0
     let file = try disk.open(segment.fileName, create: true)
-    // What is there behind the end has been refused once, or torn.
+    // Bytes past the known end are from a failed or torn write.
     if try file.sizeBytes > segment.writtenSizeBytes { segment.hasLeftover = true }
     if isNew { hasNewName = true }
     segment.file = file
     return file
   }
 
-  /// Makes the active segment durable. New names are left to the caller: see ``hasNewName``.
+  /// Makes the active segment durable. The caller must sync the directory; see ``hasUnsyncedName``.
   func sync() throws(DiskError) {
     try flush()
     let segment = active
@@ -215,7 +215,7 @@ final class PartitionLog {
     unflushedCount = 0
   }
 
-  /// Writes a batch to the file at once.
+  /// Writes a batch directly to the file, bypassing the buffer.
   func appendDirectly(
     _ batch: UnsafeRawBufferPointer, _ header: BatchHeader, isSynced: Bool
   ) throws(DiskError) {
@@ -241,7 +241,8 @@ final class PartitionLog {
     }
   }
 
-  /// What a power cut would take out of the files, where the broker's log does not have it.
+  /// The bytes written to the file but not synced, which a power failure loses unless the WAL has
+  /// them.
   var unsyncedSizeBytes: Int { active.writtenSizeBytes - active.syncedSizeBytes }
 
   func removeFiles(of segments: [LogSegment]) throws(DiskError) {
@@ -257,7 +258,7 @@ final class PartitionLog {
 }
 
 extension [UInt8] {
-  /// Runs a body that throws the disk's errors over the bytes.
+  /// Calls `body` with the raw bytes, propagating a typed `DiskError`.
   func withBytes(
     _ body: (UnsafeRawBufferPointer) throws(DiskError) -> Void
   ) throws(DiskError) {

@@ -1,23 +1,23 @@
 import EngineAPI
 
-/// What a partition remembers of its producers, so that no record is there twice or in the wrong
-/// order, and so that readers know which transactions are open.
+/// A partition's producer state, used to reject duplicate and out-of-order batches and to track
+/// open transactions.
 ///
 /// Invariants:
-/// 1. Of a producer the last ``batchCountMax`` batches are known: a repeated one of them is
-///    recognised, an older one is out of order.
-/// 2. The epoch of a producer never falls.
+/// 1. Each producer's last ``batchCountMax`` batches are retained. A retry of one of them is
+///    detected as a duplicate; an older batch is out of order.
+/// 2. A producer's epoch never decreases.
 ///
 /// **Source:** Kafka's `ProducerStateManager`, `ProducerAppendInfo` and `ProducerStateEntry`.
 struct ProducerTable: Equatable, Sendable {
   static let batchCountMax = 5
-  /// `producer.id.expiration.ms`
+  /// The value of `producer.id.expiration.ms`.
   static let expirationMilliseconds: Int64 = 86_400_000
-  /// Expiry goes by the timestamps of a producer's records, so one that sends old records looks
-  /// expired while it is active. This many are kept, and their retries are still recognized.
+  /// The number of expired producers to keep. Expiry uses record timestamps, so an active producer
+  /// that sends old records looks expired, and its retries must still be detected.
   static let expiredCountMax = 1000
 
-  /// A batch that the producer has sent.
+  /// The sequence numbers and offsets of an appended batch.
   struct Batch: Equatable, Sendable {
     var firstSequence: Int32
     var lastSequence: Int32
@@ -28,28 +28,29 @@ struct ProducerTable: Equatable, Sendable {
   struct Entry: Equatable, Sendable {
     var epoch: Int16 = -1
     var coordinatorEpoch: Int32 = -1
-    /// Oldest first.
+    /// The producer's most recent batches, oldest first.
     var batches: [Batch] = []
-    /// Where its open transaction begins; nil if it has none.
+    /// The first offset of the producer's open transaction; nil if it has none.
     var transactionStart: Int64?
     var lastTimestamp: Int64 = -1
   }
 
-  /// What becomes of a batch.
+  /// The result of checking a batch against the producer state.
   enum Verdict: Equatable {
     case fresh
-    /// It is there already, at this offset.
+    /// The batch is already in the log, at this base offset.
     case duplicate(of: Int64)
   }
 
   private(set) var entries: [Int64: Entry] = [:]
-  /// Where the open transactions begin, by producer.
+  /// The first offset of each open transaction, keyed by producer ID.
   private var transactionStarts: [Int64: Int64] = [:]
 
-  /// Where the first open transaction begins; nil if there is none.
+  /// The first offset of the earliest open transaction; nil if there is none.
   var firstUnstableOffset: Int64? { transactionStarts.values.min() }
 
-  /// The state of a producer, unless its newest record is a day old.
+  /// Returns a producer's state; nil if it has expired, after a day without records and with no
+  /// open transaction.
   func entry(of producerID: Int64, now: Int64) -> Entry? {
     guard let entry = entries[producerID] else { return nil }
     let isExpired =
@@ -58,7 +59,7 @@ struct ProducerTable: Equatable, Sendable {
     return isExpired ? nil : entry
   }
 
-  /// Whether a batch may be appended.
+  /// Checks a batch's epoch and sequence numbers, and detects duplicates.
   func verdict(on header: BatchHeader, in log: TopicPartition) throws(EngineError) -> Verdict {
     guard let entry = entries[header.producerID] else { return .fresh }
     if entry.epoch == header.producerEpoch,
@@ -104,7 +105,7 @@ struct ProducerTable: Equatable, Sendable {
         + "\(sequence) (incoming seq. number), \(last) (current end sequence number)")
   }
 
-  /// Whether a transaction may be ended.
+  /// Validates a transaction marker's producer epoch and coordinator epoch.
   func checkMarker(
     _ marker: TransactionMarker, producerID: Int64, epoch: Int16, in log: TopicPartition
   ) throws(EngineError) {
@@ -116,7 +117,7 @@ struct ProducerTable: Equatable, Sendable {
         + "\(marker.coordinatorEpoch) (zombie), \(entry.coordinatorEpoch) (current)")
   }
 
-  /// Takes notice of a batch that has been appended.
+  /// Updates the producer state after a batch is appended.
   mutating func note(_ header: BatchHeader) {
     guard header.hasProducer, !header.isControl else { return }
     var entry = entries[header.producerID] ?? Entry()
@@ -137,7 +138,7 @@ struct ProducerTable: Equatable, Sendable {
     entries[header.producerID] = entry
   }
 
-  /// Takes notice of the end of a transaction.
+  /// Updates the producer state after a transaction marker is appended.
   /// - Returns: the transaction, if it was aborted and had records.
   mutating func note(_ marker: TransactionMarker, _ header: BatchHeader) -> AbortedTransaction? {
     var entry = entries[header.producerID] ?? Entry()
@@ -156,13 +157,13 @@ struct ProducerTable: Equatable, Sendable {
       producerID: header.producerID, firstOffset: start, lastOffset: header.baseOffset)
   }
 
-  /// Sets what is known of a producer, as a restored snapshot does.
+  /// Sets a producer's state directly, as restoring a producer snapshot does.
   mutating func set(_ producerID: Int64, _ entry: Entry) {
     entries[producerID] = entry
     transactionStarts[producerID] = entry.transactionStart
   }
 
-  /// Forgets the expired producers, except those that have appended most recently.
+  /// Removes the expired producers, except those that appended most recently.
   mutating func removeExpired(now: Int64) {
     let expired = entries.filter { entry(of: $0.key, now: now) == nil }
       .map { (offset: $0.value.batches.last?.lastOffset ?? -1, id: $0.key) }
@@ -170,12 +171,11 @@ struct ProducerTable: Equatable, Sendable {
   }
 }
 
-/// A stretch of a log whose records of one producer count for nothing to a reader of
-/// committed records.
+/// The offset range in which a `read_committed` consumer skips one producer's records.
 struct AbortedTransaction: Equatable, Sendable {
   var producerID: Int64
   var firstOffset: Int64
-  /// That of the marker.
+  /// The offset of the abort marker.
   var lastOffset: Int64
 }
 

@@ -1,23 +1,23 @@
 import EngineAPI
 
-/// Where to begin looking in a segment: a few of its batches, by offset and by time.
+/// A sparse index of a segment's batches, by offset and by timestamp.
 ///
 ///     segment  │b0│b1│ b2 │b3│b4│ b5 │b6│…        an entry for every `index.interval.bytes`
 ///     entries   ▲          ▲          ▲
-///              (offset, position, greatest timestamp of all before it)
+///              (offset, position, maximum timestamp of all earlier batches)
 ///
-/// All three grow from entry to entry, so one table serves both questions: the last entry at or
-/// before an offset, and the last one before which everything is older than a timestamp.
+/// All three values are nondecreasing, so one table serves both lookups: the last entry at or
+/// before an offset, and the last entry whose earlier batches are all older than a timestamp.
 ///
-/// The file beside a segment saves reading it. It follows from the segment: one that is missing,
-/// torn or shorter is made again.
+/// The index file avoids scanning the segment. It is derived data, so a missing, torn or short
+/// index is rebuilt.
 ///
 /// | bytes | |
 /// | --- | --- |
 /// | 8 | `LOUPEIX1` |
 /// | 4 | CRC32C of all that follows |
-/// | 8 | size of the segment that is covered |
-/// | 8 | greatest timestamp in it |
+/// | 8 | number of segment bytes covered |
+/// | 8 | maximum timestamp in those bytes |
 /// | 16 each | offset from the base (4), position (4), timestamp (8): little-endian |
 ///
 /// **Source:** Kafka's `OffsetIndex` and `TimeIndex`. **Differs:** Kafka has a file for each.
@@ -25,7 +25,7 @@ struct SegmentIndex: Equatable, Sendable {
   struct Entry: Equatable, Sendable {
     var relativeOffset: UInt32
     var position: UInt32
-    /// -1 if nothing stands before the batch.
+    /// The maximum timestamp of all earlier batches; -1 if there are none.
     var timestampBefore: Int64
   }
 
@@ -34,11 +34,11 @@ struct SegmentIndex: Equatable, Sendable {
   private static let entrySizeBytes = 16
 
   private(set) var entries: [Entry] = []
-  /// The batches in front of this position have been seen.
+  /// The number of segment bytes that have been indexed.
   private(set) var coveredSizeBytes = 0
   private var maxTimestamp: Int64 = -1
 
-  /// Takes notice of the next batch.
+  /// Indexes the next batch, adding an entry if `intervalBytes` have passed since the last one.
   mutating func note(_ header: BatchHeader, baseOffset: Int64, intervalBytes: Int) {
     let position = coveredSizeBytes
     let last = entries.last.map { Int($0.position) } ?? 0
@@ -52,24 +52,25 @@ struct SegmentIndex: Equatable, Sendable {
     maxTimestamp = max(maxTimestamp, header.maxTimestamp)
   }
 
-  /// Where to begin looking for an offset.
-  /// - Parameter relativeOffset: from the segment's base.
+  /// Returns the byte position from which to scan for an offset.
+  /// - Parameter relativeOffset: the offset relative to the segment's base offset.
   func position(ofOffset relativeOffset: Int64) -> Int {
     position { Int64($0.relativeOffset) <= relativeOffset }
   }
 
-  /// Where to begin looking for the first record that is as late as a timestamp, or later.
+  /// Returns the byte position from which to scan for the first record at or after a timestamp.
   func position(ofTimestamp timestamp: Int64) -> Int {
     position { $0.timestampBefore < timestamp }
   }
 
-  /// The position of the last entry of those at the front for which a condition holds.
+  /// Binary-searches for the last entry that satisfies `isBefore` and returns its position; 0 if
+  /// none does.
   private func position(where isBefore: (Entry) -> Bool) -> Int {
     let low = entries.partitionPoint(isBefore)
     return low == 0 ? 0 : Int(entries[low - 1].position)
   }
 
-  // MARK: - The file
+  // MARK: - File format
 
   var encoded: [UInt8] {
     var body: [UInt8] = []
@@ -88,7 +89,7 @@ struct SegmentIndex: Equatable, Sendable {
 
   init() {}
 
-  /// Reads a file; nil if it is not whole.
+  /// Decodes an index file; nil if it is truncated or corrupt.
   init?(_ file: [UInt8]) {
     guard file.count >= Self.headSizeBytes, file.starts(with: Self.magic),
       (file.count - Self.headSizeBytes).isMultiple(of: Self.entrySizeBytes)

@@ -1,16 +1,17 @@
 import EngineAPI
 
-/// What is known of a segment without reading it. Of a closed one the broker's log keeps it.
+/// A segment's metadata, available without reading it. The broker's WAL stores it for closed
+/// segments.
 struct SegmentSummary: Equatable, Sendable {
   var baseOffset: Int64
-  /// Another one each time that compaction has written the segment anew; 0 before.
+  /// The number that changes each time compaction rewrites the segment; 0 for the original.
   var version = 0
   var sizeBytes = 0
-  /// Behind the last record, and behind what compaction has removed there.
+  /// The offset after the last record, including any that compaction removed from the end.
   var endOffset: Int64
-  /// Records and markers that are left.
+  /// The number of records and markers that remain in the segment.
   var recordCount = 0
-  /// The greatest of the first batch; -1 without one.
+  /// The maximum timestamp of the first batch; -1 if the segment is empty.
   var firstTimestamp: Int64 = -1
   var maxTimestamp: Int64 = -1
 
@@ -20,7 +21,7 @@ struct SegmentSummary: Equatable, Sendable {
     endOffset = baseOffset
   }
 
-  /// Counts a batch that has been added.
+  /// Updates the summary for an appended batch.
   mutating func note(_ header: BatchHeader) {
     if sizeBytes == 0 { firstTimestamp = header.maxTimestamp }
     sizeBytes += header.sizeBytes

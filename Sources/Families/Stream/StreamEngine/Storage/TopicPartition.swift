@@ -1,4 +1,4 @@
-/// A partition by name: `orders-0`.
+/// Identifies a partition by topic name and number: `orders-0`.
 struct TopicPartition: Hashable, Comparable, Sendable, CustomStringConvertible {
   var topic: String
   var partition: Int
@@ -14,7 +14,7 @@ struct TopicPartition: Hashable, Comparable, Sendable, CustomStringConvertible {
     a.topic == b.topic ? a.partition < b.partition : a.topic < b.topic
   }
 
-  /// Reads `orders/0` or `orders-0`.
+  /// Parses `orders/0` or `orders-0`.
   init?(_ text: String) {
     guard let mark = text.lastIndex(where: { $0 == "/" || $0 == "-" }),
       let number = Int(text[text.index(after: mark)...]), number >= 0, mark > text.startIndex
@@ -23,8 +23,8 @@ struct TopicPartition: Hashable, Comparable, Sendable, CustomStringConvertible {
   }
 }
 
-/// A partition by numbers that are never given out twice: a topic that was deleted and made again
-/// has another one.
+/// Identifies a partition by topic number. Numbers are never reused, so a recreated topic's
+/// partitions get new IDs.
 struct LogPlace: Hashable, Sendable {
   var topicNumber: Int
   var partition: Int

@@ -2,27 +2,27 @@ import EngineAPI
 
 /// The transaction coordinator.
 ///
-///     init ─► Empty ─ first record ─► Ongoing ─ commit, abort ─► markers everywhere ─► Complete…
-///                                        └─ init again, or time-out: aborted, greater epoch
+///     init ─► Empty ─ first record ─► Ongoing ─ commit, abort ─► markers written ─► Complete…
+///                                        └─ init again, or timeout: aborted, epoch bumped
 ///
-/// In Kafka the decision (`PrepareCommit`) is durable before the markers are written, and a
-/// coordinator that takes over writes what is missing. Here decision, markers and end are one
-/// record of the broker's log, so there is never anything missing. A cluster does it as Kafka does
+/// In Kafka the decision (`PrepareCommit`) is durable before the markers are written, and a new
+/// coordinator writes any missing markers. Here the decision, the markers and the completion form
+/// one WAL record, so no marker is ever missing. A cluster follows Kafka's protocol
 /// (`ClusterGateway+Transactions`).
 ///
 /// **Source:** KIP-98; Kafka's `TransactionCoordinator`.
 extension Broker {
   private static let epochMax: Int16 = Int16.max - 1
 
-  /// Gives out a free producer id.
+  /// Allocates a new producer ID.
   func newProducer(in set: inout ChangeSet) -> ProducerIdentity {
     let id = nextProducerID
     set.add(.producerIDs(next: id + 1))
     return ProducerIdentity(id: id, epoch: 0)
   }
 
-  /// Makes a producer the one that owns a transactional id. Its last producer is fenced off,
-  /// and its open transaction is aborted.
+  /// Assigns a producer to a transactional ID. Fences the previous producer and aborts its open
+  /// transaction.
   func initTransactions(_ id: String, timeoutMilliseconds: Int32) throws(EngineError)
     -> ProducerIdentity
   {
@@ -60,7 +60,7 @@ extension Broker {
     return producer
   }
 
-  /// The state of a producer's transactional id; nil if it has none.
+  /// Returns the state of a producer's transactional ID; nil if it has none.
   /// - Throws: `ProducerFencedException` if another producer has taken over.
   func transaction(of producer: ProducerIdentity) throws(EngineError) -> TransactionState? {
     guard let state = transactions.state(ofProducer: producer.id) else { return nil }
@@ -72,7 +72,7 @@ extension Broker {
     return state
   }
 
-  /// Notes that an open transaction writes to partitions, and begins one if none is open.
+  /// Adds partitions to the producer's transaction, beginning one if none is open.
   func join(
     _ partitions: [TopicPartition], of producer: ProducerIdentity, in set: inout ChangeSet
   ) throws(EngineError) {
@@ -91,8 +91,8 @@ extension Broker {
     try stage([state.message], for: transactionsLog, in: &set)
   }
 
-  /// Ends the transaction of a producer.
-  /// - Throws: `InvalidTxnStateException` if there is none to end in this way.
+  /// Commits or aborts a producer's transaction.
+  /// - Throws: `InvalidTxnStateException` if the transaction's state does not allow that outcome.
   func endTransaction(of producer: ProducerIdentity, isCommit: Bool) throws(EngineError) {
     var set = ChangeSet()
     if var state = try transaction(of: producer) {
@@ -107,7 +107,8 @@ extension Broker {
       let records = try end(&state, isCommit: isCommit, in: &set)
       try stage(records, for: transactionsLog, in: &set)
     } else {
-      // Batches that were typed under an id of their own.
+      // The producer has no transactional ID: its batches were entered manually with an explicit
+      // producer ID.
       let marker = TransactionMarker(isCommit: isCommit)
       for partition in partitions(openFor: producer.id) {
         try stage(marker, of: producer, for: partition, in: &set)
@@ -122,8 +123,9 @@ extension Broker {
     }
   }
 
-  /// Puts the markers of a transaction together.
-  /// - Returns: what its log is to say: the decision, and that it has been carried out.
+  /// Stages a transaction's markers.
+  /// - Returns: the records for the transaction log: the decision and, outside a cluster, its
+  ///   completion.
   private func end(
     _ state: inout TransactionState, isCommit: Bool, in set: inout ChangeSet
   ) throws(EngineError) -> [Message] {
@@ -134,7 +136,7 @@ extension Broker {
     let producer = ProducerIdentity(id: state.producerID, epoch: state.producerEpoch)
     for name in state.partitions {
       guard let partition = existingPartition(name) else { continue }
-      // Large batches have gone to the file, and may not be durable yet.
+      // Large batches bypassed the WAL and may not be durable yet, so sync them before committing.
       if isCommit, partition.unsyncedSizeBytes > 0 { try seal(partition) }
       try stage(TransactionMarker(isCommit: isCommit), of: producer, for: partition, in: &set)
     }
@@ -146,7 +148,7 @@ extension Broker {
     return [decision, state.message]
   }
 
-  /// Aborts what has been open for too long, and fences its producer off.
+  /// Aborts the transactions that have timed out, and fences their producers.
   func abortExpiredTransactions() throws(EngineError) {
     for old in transactions.expired(now: now) {
       var set = ChangeSet()
@@ -158,7 +160,7 @@ extension Broker {
     }
   }
 
-  /// Adds offsets that count when the transaction is committed.
+  /// Adds offset commits that take effect when the transaction commits.
   func sendOffsets(
     _ offsets: [(TopicPartition, CommittedOffset)], group: String, of producer: ProducerIdentity
   ) throws(EngineError) {

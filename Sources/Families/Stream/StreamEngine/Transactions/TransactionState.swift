@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// What the coordinator knows of a transactional id.
+/// The coordinator's state for one transactional ID.
 struct TransactionState: Equatable, Sendable {
-  /// Where the id's last transaction stands; the numbers are Kafka's.
+  /// The status of the ID's latest transaction. The raw values are Kafka's.
   enum Status: UInt8, Sendable {
     case empty = 0
     case ongoing, prepareCommit, prepareAbort, completeCommit, completeAbort
 
-    /// As Kafka's tools write it: `CompleteCommit`.
+    /// The name that Kafka's tools print, such as `CompleteCommit`.
     var name: String {
       switch self {
       case .empty: "Empty"
@@ -25,23 +25,23 @@ struct TransactionState: Equatable, Sendable {
   var producerEpoch: Int16
   var timeoutMilliseconds: Int32
   var status = Status.empty
-  /// What the open transaction has written to, in order.
+  /// The partitions that the open transaction has written to, in order.
   var partitions: [TopicPartition] = []
   var startMilliseconds: Int64 = -1
   var updateMilliseconds: Int64
 
-  /// When the coordinator aborts it; nil if nothing is open.
+  /// The time at which the open transaction times out; nil if none is open.
   var deadline: Int64? {
     status == .ongoing ? startMilliseconds + Int64(timeoutMilliseconds) : nil
   }
 }
 
-/// A record of `__transaction_state`.
+/// The encoding of a `__transaction_state` record.
 ///
 /// | part | fields |
 /// | --- | --- |
-/// | key | version 0 (2), transactional id |
-/// | value | version 0 (2), producer id (8), epoch (2), timeout (4), status (1), partitions, time of the last change (8), of the start (8) |
+/// | key | version 0 (2), transactional ID |
+/// | value | version 0 (2), producer ID (8), epoch (2), timeout (4), status (1), partitions, last update time (8), start time (8) |
 ///
 /// **Source:** Kafka's TransactionLogKey and TransactionLogValue. **Differs:** partitions are a
 /// flat list.
@@ -64,7 +64,7 @@ extension TransactionState {
     return Message(timestamp: updateMilliseconds, key: key, value: value)
   }
 
-  /// Reads a record; nil for a tombstone.
+  /// Decodes a record; nil for a tombstone.
   init?(_ record: RecordCursor.View) {
     guard let key = record.key, let value = record.value else { return nil }
     var keyReader = WireReader(key)

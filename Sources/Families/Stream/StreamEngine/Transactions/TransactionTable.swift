@@ -1,18 +1,18 @@
 import EngineAPI
 
-/// All transactional ids: what `__transaction_state` says.
+/// The state of all transactional IDs, as stored in `__transaction_state`.
 final class TransactionTable {
   private(set) var states: NameTable<TransactionState> = [:]
   private var idsByProducer: [Int64: String] = [:]
-  /// When each open transaction times out, by id.
+  /// The timeout deadline of each open transaction, keyed by transactional ID.
   private var deadlines: NameTable<Int64> = [:]
 
-  /// By id.
+  /// All states, sorted by transactional ID.
   var sorted: [TransactionState] { states.sortedValues }
 
   subscript(id: String) -> TransactionState? { states[id] }
 
-  /// The state of the transactional id that has a producer id.
+  /// Looks up a transaction's state by producer ID.
   func state(ofProducer producerID: Int64) -> TransactionState? {
     idsByProducer[producerID].flatMap { states[$0] }
   }
@@ -23,15 +23,15 @@ final class TransactionTable {
     deadlines.removeAll()
   }
 
-  /// When the next open transaction is aborted.
+  /// The earliest time at which an open transaction times out.
   var deadline: Int64? { deadlines.values.min() }
 
-  /// The open transactions that have timed out, by id.
+  /// Returns the open transactions that have timed out, sorted by transactional ID.
   func expired(now: Int64) -> [TransactionState] {
     deadlines.filter { $0.value <= now }.sortedNames.compactMap { states[$0] }
   }
 
-  /// Takes notice of a batch of `__transaction_state`.
+  /// Applies a batch of `__transaction_state`.
   func note(_ batch: UnsafeRawBufferPointer, _ header: BatchHeader) throws(EngineError) {
     try RecordCursor.withRecords(of: batch, header) { (cursor) throws(EngineError) in
       while let record = try cursor.next() {

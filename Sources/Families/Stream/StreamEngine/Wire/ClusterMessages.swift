@@ -73,8 +73,8 @@ enum ClusterMessages {
     return ["node": .number(node + 1), "host": .text(address.host), "port": .number(address.port)]
   }
 
-  /// Clients cannot reach a KRaft controller, so a broker names a live broker that forwards their
-  /// requests.
+  /// Clients cannot reach a KRaft controller, so the reported controller is a live broker that
+  /// forwards their requests.
   private static func brokers(_ call: DriverCall) -> [Value.Field] {
     let live = call.session.liveNodes
     let forwarder = live.first { $0 == call.session.node } ?? live.first
@@ -119,7 +119,7 @@ enum ClusterMessages {
       try create(missing, call)
     }
     var listed = call.request.optionalList("topics")
-    // Version 0 has no null list, and asks for all topics with an empty one.
+    // Version 0 has no null list, so an empty list means all topics.
     if call.form.version == 0, listed?.isEmpty == true { listed = nil }
     let topics: [Value] =
       listed?.map { describe($0, call) }

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Settings of topics and of the broker.
+/// The requests that describe and alter topic and broker settings.
 enum ConfigurationMessages {
-  /// Whose settings they are, by Kafka's numbers.
+  /// A configuration resource type. The raw values are Kafka's.
   enum Scope: Int64 {
     case topic = 2
     case broker = 4
@@ -81,7 +81,7 @@ enum ConfigurationMessages {
     ]
   }
 
-  /// Checks new values; those that are null go back to the default.
+  /// Validates new values. A null value restores the default.
   static func changes(
     _ settings: [MessageFields], of scope: Scope
   ) throws(EngineError) -> [ConfigurationChange] {
@@ -97,7 +97,8 @@ enum ConfigurationMessages {
     }
   }
 
-  /// - Parameter isWhole: the dynamic settings that are not named return to their defaults.
+  /// - Parameter replacesAll: whether dynamic settings that are not listed return to their
+  ///   defaults.
   private static func alter(_ call: DriverCall, isWhole: Bool) -> DriverAnswer {
     [
       "resources": call.forEach("resources") { (resource) throws(EngineError) in
@@ -139,7 +140,8 @@ enum ConfigurationMessages {
     if !isTrial, !changes.isEmpty { try call.broker.commit(set) }
   }
 
-  /// What an operation makes of a setting.
+  /// Returns the setting that results from an incremental operation (set, delete, append or
+  /// subtract).
   private static func merged(
     _ setting: MessageFields, _ present: Configuration, _ scope: Scope
   ) throws(EngineError) -> MessageFields {
@@ -168,7 +170,7 @@ enum ConfigurationMessages {
 }
 
 extension ConfigurationKey.Kind {
-  /// Kafka's number of the type.
+  /// Kafka's `ConfigType` ID for this kind of setting.
   fileprivate var number: Int {
     switch self {
     case .boolean: 1

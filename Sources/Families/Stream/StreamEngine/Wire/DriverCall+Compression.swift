@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension DriverCall {
-  /// Refuses Zstandard batches in a request version whose clients may not know that codec.
+  /// Rejects Zstandard batches in request versions that predate that codec.
   ///
   /// **Source:** KIP-110.
   /// - Parameter zstdVersion: the first version of the request that allows them.

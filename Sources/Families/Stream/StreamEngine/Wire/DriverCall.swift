@@ -28,7 +28,7 @@ struct DriverCall {
   var broker: Broker { session.engine.broker }
   var now: Int64 { session.engine.now }
 
-  /// Where the client has found the server.
+  /// The address at which the client reached the server.
   var server: (host: String, port: Int) {
     let address = sent.serverAddress
     guard let colon = address.lastIndex(of: ":"), let port = Int(address[colon...].dropFirst())
@@ -37,12 +37,13 @@ struct DriverCall {
   }
 
   /// An `AuthorizedOperations` field: without an authorizer, all operations are allowed.
-  /// - Parameter flag: the field with which a client asks for it.
+  /// - Parameter flag: the request field that enables it.
   func authorizedOperations(_ operations: AuthorizedOperations, if flag: String) -> Value {
     request.flag(flag) ? .number(operations.rawValue) : .null
   }
 
-  /// Answers for each partition that a list of topics names. An error is that partition's alone.
+  /// Builds a response entry for each partition in the request's topic list. An error affects only
+  /// its own partition.
   func forEachPartition(
     _ answer: (TopicPartition, MessageFields) throws(EngineError) -> Value
   ) -> Value {
@@ -65,7 +66,8 @@ struct DriverCall {
       })
   }
 
-  /// Answers for each element of a list. An error is that element's alone.
+  /// Builds a response entry for each element of a request list. An error affects only its own
+  /// element.
   func forEach(
     _ list: String, _ answer: (MessageFields) throws(EngineError) -> Value
   ) -> Value {
@@ -75,7 +77,7 @@ struct DriverCall {
         do throws(EngineError) {
           if case .document(let more) = try answer(element) { values = more }
         } catch { values = DriverError.fields(of: error) }
-        // What it was about stands in the answer, too.
+        // Echo the request element's fields in the response.
         if case .document(let fields) = element.value { values += fields }
         if case .text = element.value {
           values += [.init("name", element.value), .init("group", element.value)]

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Kafka's numbers of errors.
+/// Kafka's protocol error codes.
 ///
 /// **Source:** Kafka's protocol guide, "Error Codes".
 enum DriverError {
@@ -37,17 +37,18 @@ enum DriverError {
   private static let numbers = Dictionary(
     names.map { (plain($0.value), Int16($0.key)) }, uniquingKeysWith: { first, _ in first })
 
-  /// `NotLeaderOrFollowerException` and `NOT_LEADER_OR_FOLLOWER` mean the same.
+  /// Normalizes an error name, so that `NotLeaderOrFollowerException` equals
+  /// `NOT_LEADER_OR_FOLLOWER`.
   private static func plain(_ name: String) -> String {
     name.filter { $0 != "_" }.lowercased().replacingSuffix("exception", with: "")
   }
 
-  /// -1, an unknown error of the server, for what has no number.
+  /// Returns an error's protocol code; -1 (`UNKNOWN_SERVER_ERROR`) if it has none.
   static func code(_ error: EngineError) -> Int16 {
     Int16(error.code) ?? numbers[plain(error.code)] ?? -1
   }
 
-  /// What a real broker means by a number; nil for 0.
+  /// Converts an error code from a real broker to an error; nil for 0.
   static func error(_ number: Int64, about subject: String, message: String? = nil) -> EngineError?
   {
     guard number != 0 else { return nil }

@@ -1,21 +1,21 @@
 import EngineAPI
 
-/// One of the messages that Kafka's clients send: its fields, and what answers it.
+/// One API of Kafka's protocol: its request and response schemas and its handler.
 struct DriverMessage: Sendable {
-  /// Kafka's key of the message.
+  /// The API key.
   var number: Int16
   var name: String
   var versions: ClosedRange<Int>
-  /// From this version on it is flexible.
+  /// The first flexible version (KIP-482).
   var flexibleVersion = Int.max
-  /// It mostly changes nothing, and then no journal has it.
+  /// Whether the request is usually read-only, in which case it is not journaled.
   var isReading = false
   var availability = Availability.always
   var request: WireSchema
   var response: WireSchema
   var run: @Sendable (DriverCall) throws(EngineError) -> DriverAnswer
 
-  /// Where ApiVersions lists a request. Elsewhere it gets `UNSUPPORTED_VERSION`.
+  /// The deployments in which ApiVersions lists the API. Elsewhere it gets `UNSUPPORTED_VERSION`.
   enum Availability { case always, cluster, never }
 
   func form(_ version: Int) -> WireForm {
@@ -23,18 +23,18 @@ struct DriverMessage: Sendable {
   }
 }
 
-/// What comes of a message.
+/// The result of handling a request.
 enum DriverAnswer: ExpressibleByDictionaryLiteral {
   case message(Value)
-  /// The same, unless there is more to say within so many milliseconds.
+  /// A response to send unless a better one becomes available within the given time.
   case provisional(Value, milliseconds: Int64)
-  /// The client wants none.
+  /// The client expects no response.
   case none
-  /// The client wants none, so closing its connection is the only way to report an error.
+  /// The client expects no response, so closing its connection is the only way to report an error.
   case disconnect
-  /// Others have to do something first.
+  /// The response is deferred until other clients have acted.
   case waiting(DriverWait)
-  /// It would change something, and may not: it is to be asked as a statement.
+  /// The request was only peeked at but needs to change state, so it must be rerun as a statement.
   case isChanging
 
   init(dictionaryLiteral elements: (String, Value)...) {
@@ -43,9 +43,9 @@ enum DriverAnswer: ExpressibleByDictionaryLiteral {
 }
 
 struct DriverWait {
-  /// Nil while it still has to wait.
+  /// Tries to build the response; returns nil while the request must keep waiting.
   var attempt: () -> Value?
-  /// The client has gone meanwhile.
+  /// Called if the client disconnects while waiting.
   var cancel: () -> Void = {}
 }
 
@@ -60,7 +60,7 @@ extension MessageFields {
   }
 }
 
-/// All messages, by name.
+/// All APIs of the protocol, with lookup by name.
 enum DriverMessages {
   static let all: [DriverMessage] = [
     ProduceMessages.all, FetchMessages.all, GroupMessages.all, OffsetMessages.all,

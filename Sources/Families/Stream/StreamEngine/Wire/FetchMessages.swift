@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What consumers read, and where they begin.
+/// The requests with which consumers fetch records and look up offsets.
 enum FetchMessages {
   static let all = [
     DriverMessage(
@@ -62,7 +62,7 @@ enum FetchMessages {
           throw .unsupportedVersion("Conversion to an older message format is disabled")
         }
         let offset = fields.integer("offset")
-        // A batch that is too large comes all the same, or the consumer would never get past it.
+        // Return the first batch even if it is too large, or the consumer could never get past it.
         let batches = try log.batches(
           from: offset, isCommittedOnly: isCommittedOnly,
           sizeBytesMax: Int(min(limit - sizeBytes, fields.integer("max_bytes"))),
@@ -132,11 +132,12 @@ enum FetchMessages {
 }
 
 extension PartitionLog {
-  /// Whole batches from an offset on, as they lie in the log.
-  /// - Parameter isFirstWhole: the first one is given whatever its size.
+  /// Returns complete batches from an offset, exactly as stored in the log.
+  /// - Parameter allowsOversizedFirst: returns the first batch even if it exceeds the size limit.
   /// - Parameter magic: converts the batches to a ``MessageSet`` of this format.
-  /// - Returns: the bytes, and the offset behind them.
-  /// - Throws: `OffsetOutOfRangeException` if the offset is not in the log, nor at its end.
+  /// - Returns: the bytes, and the offset after the last batch.
+  /// - Throws: `OffsetOutOfRangeException` if the offset is below the log start or above the log
+  ///   end.
   fileprivate func batches(
     from offset: Int64, isCommittedOnly: Bool, sizeBytesMax: Int, isFirstWhole: Bool, magic: Int?
   ) throws(EngineError) -> (bytes: [UInt8], end: Int64) {

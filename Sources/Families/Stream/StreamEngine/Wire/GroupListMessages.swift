@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// Groups as administrators see them: drivers and sessions of the prompt beside each other.
+/// The requests that list, describe and delete groups. Members include both drivers and prompt
+/// sessions.
 enum GroupListMessages {
   static let all = [
     DriverMessage(

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// How drivers are members of a group: they join, hear who is in it, and one of them shares out.
+/// The group membership requests: JoinGroup, SyncGroup, Heartbeat and LeaveGroup.
 enum GroupMessages {
   static let all = [
     DriverMessage(
@@ -75,7 +75,7 @@ enum GroupMessages {
     ]
   }
 
-  /// The group and the member that a message is from.
+  /// Validates the sender's membership, and returns its group and member ID.
   /// - Throws: `UnknownMemberIdException`, `FencedInstanceIdException` or
   ///   `IllegalGenerationException`.
   static func membership(_ call: DriverCall) throws(EngineError) -> (ConsumerGroup, String) {

@@ -16,7 +16,7 @@ package struct KafkaRequest: Request {
   let serverAddress: String
   private var body: [UInt8]
 
-  /// - Parameter frame: without its size.
+  /// - Parameter frame: the request bytes without the size prefix.
   /// - Throws: for an unknown API or a malformed request.
   package static func decode(_ frame: [UInt8], clientHost: String, serverAddress: String)
     throws(EngineError) -> (request: KafkaRequest, correlationID: Int32)
@@ -53,15 +53,16 @@ package struct KafkaRequest: Request {
       fields = try decoded(body, message.request)
       return
     }
-    // A newer version often has the same fields, so that the refusal can name its topics.
+    // A newer version often has the same fields, so try to decode them and list the topics in the
+    // error response.
     if !isAPIVersions, let found = try? decoded(body, message.request) { fields = found }
   }
 
   /// The name of the API, such as `Produce`.
   package var name: String { message.name }
   package var hasKnownVersion: Bool { message.versions.contains(version) }
-  /// An unknown version is refused in the nearest known one, except that ApiVersions uses version
-  /// 0, which every client can read.
+  /// The encoding of the response. An unknown version is rejected in the nearest known one, except
+  /// that ApiVersions uses version 0, which every client can read.
   var form: WireForm {
     if hasKnownVersion { return message.form(version) }
     return message.form(isAPIVersions || version < 0 ? 0 : message.versions.upperBound)
@@ -82,8 +83,8 @@ package struct KafkaRequest: Request {
     RequestSummary(operation: name, targets: fields.list("topics").compactMap(\.name))
   }
 
-  /// The same request, with the name of each topic that it refers to by ID. Its stored form does
-  /// not change.
+  /// Returns the request with a name added for each topic that it refers to by ID. Its stored form
+  /// does not change.
   package func namingTopics(in directory: @autoclosure () -> (any TopicDirectory)?) -> KafkaRequest
   {
     let topics = fields.list("topics")
@@ -106,7 +107,7 @@ package struct KafkaRequest: Request {
     return [Array("\(name)/\(version)".utf8), body, Array(context.utf8)]
   }
 
-  /// The same request with other values for some fields, and optionally in another version.
+  /// Returns a copy with some fields replaced, and optionally with another version.
   package func replacing(_ changes: [Value.Field], version: Int? = nil) -> KafkaRequest {
     var copy = self
     copy.version = version ?? self.version
@@ -118,7 +119,7 @@ package struct KafkaRequest: Request {
     return copy
   }
 
-  // Responses, from after the correlation ID.
+  // Response encoding, starting after the correlation ID.
 
   /// - Parameter error: fills each error field that `response` leaves out.
   package func encoded(_ response: Value, error: EngineError? = nil) -> [UInt8] {
@@ -129,7 +130,7 @@ package struct KafkaRequest: Request {
     return writer.bytes
   }
 
-  /// The result of a request that the server answers by closing the connection.
+  /// The outcome that makes the server close the connection instead of responding.
   static var disconnect: Outcome { .reply(.integer(0)) }
 
   /// The response that fails every topic and partition of the request with one error.
@@ -146,7 +147,7 @@ package struct KafkaRequest: Request {
     return .reply(.bulk(encoded(response, error: error)))
   }
 
-  /// The response to a version that the server does not know.
+  /// The response to a request version that the server does not support.
   package var versionRefusal: Outcome {
     refusal(.unsupportedVersion("\(name) has no version \(version)"))
   }

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// Reads a message by its schema.
+/// Decodes a protocol message according to its schema.
 ///
 /// **Source:** Kafka's protocol guide, "Protocol Primitive Types"; KIP-482 for flexible versions.
 struct MessageReader {
-  /// The message ends before its fields do, or has what can't be.
+  /// The message is truncated or contains an invalid value.
   struct Fault: Error {}
 
   private let bytes: ArraySlice<UInt8>
@@ -47,7 +47,7 @@ struct MessageReader {
     case .uuid: return .bytes(Array(try take(TopicID.sizeBytes)))
     case .list(let element):
       guard let count = try count(4) else { return .null }
-      // Each element takes a byte at least.
+      // Each element takes at least one byte, so reject a count that exceeds the remaining input.
       guard count <= bytes.endIndex - place else { throw Fault() }
       var values: [Value] = []
       values.reserveCapacity(count)
@@ -69,8 +69,8 @@ struct MessageReader {
     return Int64(bitPattern: bits << unused) >> Int64(unused)
   }
 
-  /// In flexible versions one more than there are, so that 0 is null.
-  /// - Returns: nil for null.
+  /// Reads a length or element count. Flexible versions store it plus one, so that 0 means null.
+  /// - Returns: nil for a null string, byte array or list.
   private mutating func count(_ sizeBytes: Int) throws(Fault) -> Int? {
     let count = Int(form.isFlexible ? try varint() - 1 : try integer(sizeBytes))
     return count < 0 ? nil : count
@@ -99,7 +99,7 @@ struct MessageReader {
   }
 }
 
-/// What a message holds, by the names of its schema. What is not there is empty, 0 or false.
+/// A decoded message's fields, accessed by schema name. A missing field reads as empty, 0 or false.
 package struct MessageFields: Sendable {
   package let value: Value
 
@@ -121,26 +121,27 @@ package struct MessageFields: Sendable {
     if case .bytes(let bytes, _)? = value[name] { bytes } else { [] }
   }
 
-  /// Nil for null.
+  /// Returns a list field; nil if it is null.
   package func optionalList(_ name: String) -> [MessageFields]? {
     if case .array(let values)? = value[name] { values.map(MessageFields.init) } else { nil }
   }
 
   package func list(_ name: String) -> [MessageFields] { optionalList(name) ?? [] }
 
-  /// The same record with other values for some fields.
+  /// Returns a copy with some fields replaced.
   package func replacing(_ changes: [Value.Field]) -> MessageFields {
     guard case .document(let fields) = value else { return MessageFields(.document(changes)) }
     let kept = fields.filter { field in !changes.contains { $0.name == field.name } }
     return MessageFields(.document(kept + changes))
   }
 
-  /// A list of texts.
+  /// Returns a list field's strings.
   package func texts(_ name: String) -> [String] {
     list(name).compactMap { if case .text(let text) = $0.value { text } else { nil } }
   }
 
-  /// The name of a topic or group, which some messages list alone and others in a record.
+  /// The name of a topic or group, whether the message lists it as a bare string or within a
+  /// record.
   package var name: String? {
     if case .text(let text) = value { text } else { optionalText("name") }
   }
@@ -148,7 +149,7 @@ package struct MessageFields: Sendable {
   /// The ID by which a message refers to a topic; nil if it uses the name.
   package var topicID: TopicID? { TopicID(bytes("id")) }
 
-  /// The number of a partition, which some messages list alone and others with more fields.
+  /// The partition number, whether the message lists it as a bare integer or within a record.
   package var partition: Int {
     if case .int64(let number) = value { Int(number) } else { Int(integer("partition")) }
   }

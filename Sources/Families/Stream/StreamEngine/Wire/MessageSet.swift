@@ -21,7 +21,7 @@ enum MessageSet {
     bytes.count > 16 && bytes[16] < BatchHeader.magic
   }
 
-  /// One batch with all messages of a set. It keeps the producer's codec.
+  /// Converts a message set to one record batch, keeping the producer's codec.
   static func batch(from bytes: [UInt8], now: Int64, budget: StatementBudget) throws(EngineError)
     -> [UInt8]
   {

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// Writes a message by its schema. Values are found by their names, so a document may have others,
-/// and what it does not have is what the schema says.
+/// Encodes a protocol message according to its schema. Fields are looked up by name: extra ones are
+/// ignored, and missing ones get the schema's default.
 struct MessageWriter {
   private let form: WireForm
-  /// What fields named `error` say where nothing else is said.
+  /// The default value for fields named `error`.
   private let errorCode: Int16
   private(set) var bytes: [UInt8] = []
 
@@ -21,7 +21,8 @@ struct MessageWriter {
     if form.isFlexible { writeNoTags() }
   }
 
-  /// Some messages list partitions or names alone, where the answer has more of each.
+  /// Maps a bare partition number or name from a request to the matching field of a response
+  /// record.
   private static func name(_ value: Value, as field: WireSchema.Field) -> Value {
     switch (value, field.name) {
     case (.int64, "partition"), (.text, "name"), (.text, "group"): value

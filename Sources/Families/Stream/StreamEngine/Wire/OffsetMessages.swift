@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// How far groups have read.
+/// The requests that commit, fetch and delete a group's offsets.
 enum OffsetMessages {
   private static let committed = """
     [name:s partitions:[partition:i4 offset:i8=-1 leader_epoch:i4@5=-1 metadata:s error:i2]]
@@ -37,7 +37,7 @@ enum OffsetMessages {
         "error:i2 throttle:i4 topics:[name:s partitions:[partition:i4 error:i2]]"), run: delete),
   ]
 
-  /// Reads what is to be committed, partition by partition.
+  /// Parses and validates one partition's offset commit.
   static func offset(_ fields: MessageFields, of name: TopicPartition, _ call: DriverCall)
     throws(EngineError) -> CommittedOffset
   {
@@ -55,7 +55,7 @@ enum OffsetMessages {
       leaderEpoch: Int32(truncatingIfNeeded: fields.integer("leader_epoch")))
   }
 
-  /// Who is no member may commit for a group that has none.
+  /// Checks that the sender may commit. A non-member may commit only for a group without members.
   static func checkMembership(_ call: DriverCall) throws(EngineError) {
     let (request, group) = (call.request, call.broker.groups[call.request.text("group")])
     if request.integer("generation") < 0, request.text("member").isEmpty {

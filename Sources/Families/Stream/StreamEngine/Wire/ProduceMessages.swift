@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Records of producers, a batch a partition.
+/// The Produce request, which carries one batch per partition.
 enum ProduceMessages {
   static let all = [
     DriverMessage(
@@ -18,7 +18,8 @@ enum ProduceMessages {
         """), run: produce)
   ]
 
-  /// Batches of one message are one step, but for large ones, which go to their files at once.
+  /// Commits a request's batches atomically, except for large ones, which are written directly to
+  /// their files.
   private static func produce(_ call: DriverCall) throws(EngineError) -> DriverAnswer {
     let acks = call.request.integer("acks")
     guard (-1...1).contains(acks) else {
@@ -59,7 +60,7 @@ enum ProduceMessages {
 }
 
 extension Broker {
-  /// Adds a batch that a producer has put together to what a message changes, or to its file if it
+  /// Stages a producer's encoded batch in the change set, or writes it directly to its file if it
   /// is large.
   fileprivate func stage(
     _ sent: SentBatch, for log: PartitionLog, in set: inout ChangeSet, isSynced: Bool
@@ -82,7 +83,7 @@ extension Broker {
       partition: log.place.partition, baseOffset: header.baseOffset, lastOffset: header.lastOffset)
   }
 
-  /// A transaction must have said that it writes to a partition, or its end would not come there.
+  /// Checks that the partition was added to the transaction; otherwise it would never get a marker.
   private func checkTransaction(of header: BatchHeader, in log: PartitionLog) throws(EngineError) {
     let producer = ProducerIdentity(id: header.producerID, epoch: header.producerEpoch)
     guard let state = transactions.state(ofProducer: producer.id) else {

@@ -46,7 +46,7 @@ enum ReplicationMessages {
         """), run: describeQuorum),
   ]
 
-  /// Refuses the requests that are for another coordinator.
+  /// Rejects requests that belong to another coordinator.
   /// - Returns: nil if the request runs as it does on a single broker.
   static func answer(_ call: DriverCall) throws(EngineError) -> DriverAnswer? {
     func coordinates(_ log: PartitionLog?) -> Bool {

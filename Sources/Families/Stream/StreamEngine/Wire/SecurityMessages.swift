@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// The requests about authentication, ACLs and quotas. They are answered as by a broker with a
-/// plaintext listener, no authorizer, no users and no quotas.
+/// The authentication, ACL and quota requests. They behave as on a broker with a plaintext
+/// listener, no authorizer, no users and no quotas.
 enum SecurityMessages {
   /// The only SASL mechanism. It accepts any password.
   static let mechanism = "PLAIN"

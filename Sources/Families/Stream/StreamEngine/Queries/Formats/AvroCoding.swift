@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Reads Avro's binary form.
+/// Decodes Avro's binary encoding.
 ///
 /// **Source:** Apache Avro 1.11, "Binary Encoding".
 struct AvroReader {
@@ -9,7 +9,7 @@ struct AvroReader {
 
   private init(_ bytes: UnsafeRawBufferPointer) { self.bytes = bytes }
 
-  /// - Returns: nil if the bytes are no value of the schema, or more than one.
+  /// - Returns: nil unless the bytes encode exactly one value of the schema.
   static func value(_ bytes: ArraySlice<UInt8>, _ schema: AvroSchema) -> JSON? {
     bytes.withUnsafeBytes { bytes in
       var reader = AvroReader(bytes)
@@ -67,12 +67,13 @@ struct AvroReader {
     }
   }
 
-  /// Items come in blocks, each with their count; a negative one is followed by the size in bytes.
+  /// Reads the blocks of an array or map. Each has an item count; a negative count is followed by
+  /// the block size in bytes.
   private mutating func blocks(_ item: (inout AvroReader) -> Bool) -> Bool {
     while let count = number() {
       if count == 0 { return true }
       if count < 0, number() == nil { return false }
-      // An item takes a byte at least, or the count is a lie.
+      // Reject a count that exceeds the remaining input, assuming at least one byte per item.
       guard count.magnitude <= UInt64(bytes.count - offset) else { return false }
       for _ in 0..<count.magnitude where !item(&self) { return false }
     }
@@ -92,8 +93,8 @@ struct AvroReader {
   }
 }
 
-/// Writes values of the query language by the schema that ``AvroSchema/text(of:)`` gives: each may
-/// be null.
+/// Encodes query values with the schema from ``AvroSchema/text(of:)``, in which every value is
+/// nullable.
 enum AvroWriter {
   static func append(_ value: QueryValue, _ type: QueryType, to output: inout [UInt8]) {
     let value = type.convert(value)

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// How an Avro value is laid out.
+/// A parsed Avro schema.
 ///
-/// **Source:** Apache Avro 1.11, "Schema Declaration". **Differs:** schemas that hold themselves
-/// are refused, logical types are read as what they stand on.
+/// **Source:** Apache Avro 1.11, "Schema Declaration". **Differs:** recursive schemas are rejected,
+/// and logical types are read as their underlying types.
 indirect enum AvroSchema: Equatable, Sendable {
   case null, boolean, int, long, float, double, bytes, text
   case fixed(sizeBytes: Int)
@@ -20,7 +20,7 @@ indirect enum AvroSchema: Equatable, Sendable {
 
   private static let depthMax = 32
 
-  /// - Returns: nil for a schema that can't be read.
+  /// - Returns: nil if the schema is invalid or unsupported.
   init?(_ json: JSON) {
     var named: [String: AvroSchema] = [:]
     guard let schema = Self.schema(json, &named, depth: 0) else { return nil }
@@ -89,7 +89,7 @@ indirect enum AvroSchema: Equatable, Sendable {
 
   // MARK: - Types of the query language
 
-  /// The type that columns have for it; nil for `null`.
+  /// The corresponding column type; nil for `null`.
   var queryType: QueryType? {
     switch self {
     case .null: return nil
@@ -107,7 +107,7 @@ indirect enum AvroSchema: Equatable, Sendable {
     }
   }
 
-  /// The schema that values with such columns are written by, as a registry keeps it.
+  /// Returns the Avro schema for these columns as JSON text, as the registry stores it.
   static func text(of members: [QueryType.Member]) -> String {
     record(members, name: "KsqlDataSourceSchema", space: "io.confluent.ksql.avro_schemas")
       .serialized()

@@ -1,10 +1,11 @@
 import EngineAPI
 
-/// How keys and values are written.
+/// A serialization format for record keys and values.
 enum QueryFormat: String, CaseIterable, Sendable {
   case json = "JSON"
   case delimited = "DELIMITED"
-  /// One column, as it stands. **Differs:** numbers are written in digits, for people to read.
+  /// A single column without any framing. **Differs:** numbers are written as decimal text, for
+  /// readability.
   case kafka = "KAFKA"
   case avro = "AVRO"
 
@@ -18,7 +19,7 @@ enum QueryFormat: String, CaseIterable, Sendable {
 
   // MARK: - Reading
 
-  /// One for each column; nil for what can't be read.
+  /// Deserializes one value per column; nil if the bytes are malformed.
   func values(
     _ bytes: [UInt8], _ columns: [QuerySource.Column], _ registry: SchemaRegistry?
   ) -> [QueryValue]? {
@@ -38,7 +39,7 @@ enum QueryFormat: String, CaseIterable, Sendable {
     return columns.map { QueryValue(members, $0.name) }
   }
 
-  /// One for each column of a key. A single one is written without its name.
+  /// Deserializes one value per key column. A single-column key is stored without its column name.
   func keys(_ bytes: [UInt8], _ columns: [QuerySource.Column]) -> [QueryValue]? {
     guard let text = String(validating: bytes, as: UTF8.self) else { return nil }
     guard self != .json || columns.count > 1 else {
@@ -47,7 +48,7 @@ enum QueryFormat: String, CaseIterable, Sendable {
     return self == .kafka ? [.text(text)] : values(bytes, columns, nil)
   }
 
-  /// `a,"b, c",d`
+  /// Splits a CSV line such as `a,"b, c",d` into cells.
   private static func cells(of line: [UInt8]) -> [String] {
     var cells: [String] = []
     var scanner = ByteScanner(line)
@@ -68,7 +69,7 @@ enum QueryFormat: String, CaseIterable, Sendable {
 
   // MARK: - Writing
 
-  /// - Parameter schema: the number of the schema, for Avro.
+  /// - Parameter schema: the schema ID, for Avro.
   func encoded(
     _ values: [QueryValue], _ columns: [QuerySource.Column], _ schema: Int32
   ) -> [UInt8] {
@@ -99,7 +100,7 @@ enum QueryFormat: String, CaseIterable, Sendable {
   }
 }
 
-/// Keys of windowed tables: the key itself, and behind an `@` its window.
+/// Encodes the keys of windowed tables: the key, then `@` and the window.
 enum QueryKey {
   struct Span: Hashable, Comparable {
     var start: Int64
@@ -125,7 +126,7 @@ enum QueryKey {
       let (end, isBeyond) = start.addingReportingOverflow(size)
       return isBeyond ? nil : (start, end)
     }
-    // The first sign may be a minus.
+    // Skip the first character, which may be a minus sign.
     let parts = text.dropFirst().split(separator: "-", maxSplits: 1)
     guard parts.count == 2, let start = Int64(text.prefix(1) + parts[0]), let end = Int64(parts[1])
     else { return nil }

@@ -1,7 +1,7 @@
 import DateTime
 import EngineAPI
 
-/// What stands behind `WITH`.
+/// The properties of a `WITH` clause.
 extension QuerySource {
   private static let known = [
     "FORMAT", "KAFKA_TOPIC", "KEY_FORMAT", "PARTITIONS", "REPLICAS", "RETENTION_MS", "TIMESTAMP",
@@ -36,7 +36,7 @@ extension QuerySource {
     }
   }
 
-  /// Takes over formats and the time of records.
+  /// Applies the format and timestamp properties.
   mutating func apply(_ properties: [String: String]) throws(EngineError) {
     for name in properties.keys.sorted() where !Self.known.contains(name) {
       guard !Self.missing.contains(name) else { throw .query("\(name) is not supported") }

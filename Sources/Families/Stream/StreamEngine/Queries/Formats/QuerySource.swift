@@ -1,15 +1,15 @@
 import DateTime
 import EngineAPI
 
-/// A stream or a table: a topic, and how its records are read.
+/// A stream or a table: a topic and the schema for reading its records.
 struct QuerySource: Equatable {
   typealias Column = QueryStatement.SourceColumn
 
-  /// What the keys of a table's windows have behind them.
+  /// The kind of window suffix in the keys of a windowed table.
   enum Window: Equatable {
-    /// `tea@1704067200000`
+    /// A fixed-size window, whose keys contain only its start: `tea@1704067200000`.
     case sized(milliseconds: Int64)
-    /// `tea@1704067200000-1704067230000`
+    /// A session window, whose keys contain its start and end: `tea@1704067200000-1704067230000`.
     case session
   }
 
@@ -19,13 +19,13 @@ struct QuerySource: Equatable {
   var format = QueryFormat.json
   var keyFormat = QueryFormat.kafka
   var columns: [Column]
-  /// The column that has the time of a record; nil for the record's own.
+  /// The column that supplies the event time; nil to use the record's timestamp.
   var timestampColumn: String?
   var timestampPattern: DatePattern?
-  /// The query that writes into it.
+  /// The ID of the persistent query that writes to this source.
   var queryID: String?
   var window: Window?
-  /// For Avro.
+  /// The schema registry, used for Avro values.
   var registry: SchemaRegistry?
   var schemaNumber: Int32 = 0
 
@@ -34,7 +34,7 @@ struct QuerySource: Equatable {
   var keyColumns: [Column] { columns.filter(\.isKey) }
   var valueColumns: [Column] { columns.filter { !$0.isKey } }
 
-  /// What every row has besides its columns, in this order behind them.
+  /// The pseudo columns, in the order in which they follow the declared columns in a row.
   var pseudoColumns: [String] {
     ["ROWTIME", "ROWPARTITION", "ROWOFFSET"] + (isWindowed ? ["WINDOWSTART", "WINDOWEND"] : [])
   }
@@ -43,8 +43,8 @@ struct QuerySource: Equatable {
 
   // MARK: - Reading
 
-  /// A record as a row: the columns, then ``pseudoColumns``.
-  /// - Returns: nil for one that can't be read, or has no value.
+  /// Deserializes a record into a row: the declared columns, then ``pseudoColumns``.
+  /// - Returns: nil for a tombstone or a record that cannot be deserialized.
   func row(_ message: Message, partition: Int) -> [QueryValue]? {
     guard let value = message.value,
       var values = format.values(value, valueColumns, registry)?[...]
@@ -55,7 +55,7 @@ struct QuerySource: Equatable {
       let value = column.isKey ? keys.popFirst() : values.popFirst()
       row.append(column.type.convert(value ?? .null))
     }
-    // Sums of times stay numbers.
+    // Bound the timestamp so that window arithmetic cannot overflow.
     guard let time = time(of: row, message), time.magnitude < 1 << 55 else { return nil }
     row += [.integer(time), .integer(Int64(partition)), .integer(message.offset)]
     guard let window else { return row }
@@ -71,10 +71,10 @@ struct QuerySource: Equatable {
     return value.plainText.flatMap { timestampPattern.milliseconds(of: $0, in: .utc) }
   }
 
-  /// The time of a row.
+  /// Returns a row's `ROWTIME`.
   func time(_ row: [QueryValue]) -> Int64 { row[columns.count].wholeNumber ?? 0 }
 
-  /// One value for each column of the key.
+  /// Deserializes a key into one value per key column.
   func keyValues(_ key: [UInt8]?) -> [QueryValue] {
     let columns = keyColumns
     guard !columns.isEmpty else { return [] }
@@ -90,12 +90,12 @@ struct QuerySource: Equatable {
 
   // MARK: - Writing
 
-  /// The value of a record with these values, one for each value column.
+  /// Serializes a record value from one value per value column.
   func encoded(_ values: [QueryValue]) -> [UInt8] {
     format.encoded(values, valueColumns, schemaNumber)
   }
 
-  /// - Returns: nil if all of the key is null.
+  /// - Returns: nil if every key column is null.
   func encodedKey(_ values: [QueryValue], _ span: QueryKey.Span? = nil) -> [UInt8]? {
     guard values.contains(where: { !$0.isNull }) else { return nil }
     let key = keyFormat.encodedKey(values, keyColumns)
@@ -103,7 +103,7 @@ struct QuerySource: Equatable {
     return key + QueryKey.suffix(span, window)
   }
 
-  /// The statement that would make it, over the topic that is there.
+  /// The CREATE statement that defines this source over its existing topic.
   var statement: String {
     let list = columns.map { column in
       "`\(column.name)` \(column.type.name)"

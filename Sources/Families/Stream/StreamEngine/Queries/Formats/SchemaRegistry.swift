@@ -1,17 +1,17 @@
 import EngineAPI
 
-/// Numbers for the schemas of Avro values. They are kept in the topic `_schemas`, as Confluent's
-/// registry keeps them, and each value says the number of its own:
+/// Assigns IDs to Avro schemas and stores them in the `_schemas` topic, as Confluent's Schema
+/// Registry does. Each value starts with its schema ID:
 ///
 ///     00 │ 00 00 00 01 │ 02 06 74 65 61 …
 ///     ── │ ─────────── │ ────────────────
-///        │ number      │ Avro
+///        │ schema ID   │ Avro
 final class SchemaRegistry {
   static let topicName = "_schemas"
 
   private struct Entry {
     var number: Int32
-    /// `orders-value`
+    /// The subject name, such as `orders-value`.
     var subject: String
     var version: Int
     var text: String
@@ -19,12 +19,12 @@ final class SchemaRegistry {
   }
 
   private var entries: [Entry] = []
-  /// How far the topic has been read.
+  /// The offset up to which `_schemas` has been read.
   private var offset: Int64 = 0
 
   var count: Int { entries.count }
 
-  /// Takes up what the topic has got since.
+  /// Reads the records appended to `_schemas` since the last refresh.
   func refresh(_ broker: Broker) throws(EngineError) {
     guard let log = broker.topics[Self.topicName]?.partitions.first else {
       if offset > 0 { (entries, offset) = ([], 0) }
@@ -52,7 +52,7 @@ final class SchemaRegistry {
     entries.append(entry)
   }
 
-  /// The columns of the newest schema of a topic's values.
+  /// Returns the columns of the latest value schema for a topic.
   func columns(of topic: String) -> [QueryType.Member]? {
     let entry = entries.last { $0.subject == Self.subject(topic) }
     guard case .structure(let members)? = entry?.schema?.queryType else { return nil }
@@ -65,7 +65,7 @@ final class SchemaRegistry {
 
   private static func subject(_ topic: String) -> String { "\(topic)-value" }
 
-  /// Gives a schema a number. The same schema has the same one for all topics.
+  /// Registers a schema and returns its ID. Identical schemas share one ID across topics.
   func stage(
     _ text: String, topic: String, _ broker: Broker, in set: inout ChangeSet
   ) throws(EngineError) -> Int32 {
@@ -97,7 +97,7 @@ final class SchemaRegistry {
 
   // MARK: - Values
 
-  /// A value as JSON; nil if it is none, or its schema is not known.
+  /// Decodes an Avro value to JSON; nil if it is malformed or its schema is unknown.
   func json(of bytes: [UInt8]) -> JSON? {
     guard bytes.count >= 5, bytes[0] == 0 else { return nil }
     let number = bytes[1..<5].reduce(Int32(0)) { $0 << 8 | Int32($1) }
@@ -105,13 +105,13 @@ final class SchemaRegistry {
     return AvroReader.value(bytes[5...], schema)
   }
 
-  /// The bytes in front of a value.
+  /// Returns the prefix of an Avro value: a zero magic byte and the schema ID.
   static func head(_ number: Int32) -> [UInt8] {
     [0] + (0..<4).map { UInt8(truncatingIfNeeded: number >> (24 - 8 * $0)) }
   }
 }
 
-/// A source is the same with the same registry.
+/// Registries are compared by identity, so that `QuerySource` can be equatable.
 extension SchemaRegistry: Equatable {
   static func == (a: SchemaRegistry, b: SchemaRegistry) -> Bool { a === b }
 }

@@ -1,7 +1,7 @@
 import DateTime
 
 extension TimeZone {
-  /// A zone as queries name it: `Europe/London`, `UTC`, `+2`, `-0230` or `+02:30`.
+  /// Parses a time zone in a query: `Europe/London`, `UTC`, `+2`, `-0230` or `+02:30`.
   init?(_ name: String) {
     var scanner = DateScanner(name.count == 2 ? "\(name.prefix(1))0\(name.suffix(1))" : name)
     if let east = scanner.utcOffset(hourMax: 18), scanner.isAtEnd {
@@ -18,7 +18,7 @@ extension DatePattern {
   /// Queries do not support eras, weeks, days of the year or nanoseconds.
   init?(query pattern: String) { self.init(pattern, excluding: "GYweDn") }
 
-  /// - Parameter zone: applies if the text names none.
+  /// - Parameter zone: the time zone to use if the text has none.
   func milliseconds(of text: String, in zone: TimeZone) -> Int64? {
     guard let parsed = parse(text, zoneNamed: { TimeZone($0) }), parsed.time.year <= 9999 else {
       return nil

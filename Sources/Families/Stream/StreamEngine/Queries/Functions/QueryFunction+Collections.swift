@@ -3,7 +3,7 @@ import EngineAPI
 extension QueryFunction {
   private static let element: Typing = { $0.first?.part() ?? .text }
 
-  /// `ARRAY[1, 2]`, `MAP('a' := 1)` and `STRUCT(A := 1)` are written with signs of their own.
+  /// Collection functions. `ARRAY[1, 2]`, `MAP('a' := 1)` and `STRUCT(A := 1)` have special syntax.
   static let collections: [QueryFunction] = [
     QueryFunction(
       "ARRAY", 0...1000, { .array($0.first ?? .text) }, "an array: ARRAY[1, 2]", takesNull: true
@@ -57,7 +57,7 @@ extension QueryFunction {
     return .list(kept)
   }
 
-  /// Names and values in turns.
+  /// Builds a map or struct from alternating names and values.
   private static let members: Body = { values in
     .nested(
       .object(

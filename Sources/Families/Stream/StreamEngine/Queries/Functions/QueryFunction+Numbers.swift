@@ -54,7 +54,7 @@ extension QueryFunction {
     return .double((number * scale).rounded() / scale)
   }
 
-  /// On a ball, along its surface.
+  /// Computes the great-circle distance between two points on a spherical Earth.
   private static let distance: Body = { values in
     let degrees = values.prefix(4).compactMap(\.number)
     guard degrees.count == 4 else { return .null }

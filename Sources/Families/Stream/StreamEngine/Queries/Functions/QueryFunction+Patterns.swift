@@ -65,7 +65,7 @@ extension QueryFunction {
     return .text(String(decoding: text[range], as: UTF8.self))
   }
 
-  /// As in ksqlDB, an invalid pattern gives null. A limit fails the statement.
+  /// As in ksqlDB, an invalid pattern yields null. Exceeding a limit fails the statement.
   private static func search(
     _ value: QueryValue, for source: QueryValue, _ meter: QueryMeter, limit: Int = .max,
     _ body: ([UInt8], [PCREPattern.Match], PCREPattern) throws(RegularExpressionFault) -> QueryValue

@@ -52,12 +52,12 @@ extension QueryFunction {
     },
   ]
 
-  /// A text made of another one.
+  /// Applies a string transformation to the first argument; null stays null.
   static func text(_ values: [QueryValue], _ body: (String) -> String) -> QueryValue {
     values[0].plainText.map { .text(body($0)) } ?? .null
   }
 
-  /// From 1; negative places count from the end.
+  /// `SUBSTRING`. Positions start at 1, and negative positions count from the end.
   private static let substring: Body = { values in
     guard let start = values[1].wholeNumber, start != 0 else { return .null }
     let letters = Array(values[0].plainText ?? "")
@@ -83,7 +83,7 @@ extension QueryFunction {
     return .integer(Int64(found.first ?? -1) + 1)
   }
 
-  /// The parts of a text between the occurrences of a separator; nil if the budget refuses.
+  /// Splits a string at a separator; nil if the budget is exceeded.
   private static func parts(of text: String, between separator: String, _ meter: QueryMeter)
     -> [String]?
   {
@@ -124,7 +124,7 @@ extension QueryFunction {
     }
   }
 
-  /// `$.user.name`
+  /// Extracts the value at a path such as `$.user.name` from JSON text.
   private static func extract(_ path: String, from text: String) -> QueryValue {
     guard var json = try? JSON(parsing: text) else { return .null }
     for part in path.split(separator: ".").drop(while: { $0 == "$" }) {
@@ -153,8 +153,8 @@ extension QueryFunction {
     },
   ]
 
-  /// - Parameter isMasked: gets a character's index, the count of characters, and the length that
-  ///   the second argument gives.
+  /// - Parameter isMasked: called with a character's index, the character count, and the length
+  ///   from the second argument.
   private static func partialMask(
     _ name: String, _ summary: String, _ isMasked: @escaping @Sendable (Int64, Int64, Int64) -> Bool
   ) -> QueryFunction {
@@ -165,8 +165,8 @@ extension QueryFunction {
       })
   }
 
-  /// - Parameter signsFrom: where the arguments are that name other signs: for capitals, small
-  ///   letters, digits and all others.
+  /// - Parameter first: the index of the first mask argument. The masks are for uppercase letters,
+  ///   lowercase letters, digits and other characters.
   private static func mask(
     _ values: [QueryValue], signsFrom first: Int, _ meter: QueryMeter,
     _ isMasked: (Int64, Int64) -> Bool
@@ -184,7 +184,7 @@ extension QueryFunction {
       return text.enumerated().map { index, letter in
         guard isMasked(Int64(index), count), signs.count == 4 else { return String(letter) }
         let kind = letter.isUppercase ? 0 : letter.isLowercase ? 1 : letter.isNumber ? 2 : 3
-        // Null leaves the letter as it is.
+        // A null mask leaves the character unchanged.
         return signs[kind].isEmpty ? String(letter) : signs[kind]
       }.joined()
     }

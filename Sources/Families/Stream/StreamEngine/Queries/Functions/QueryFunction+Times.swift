@@ -29,12 +29,12 @@ extension QueryFunction {
     },
   ]
 
-  /// Milliseconds that a calendar has.
+  /// Returns a value as epoch milliseconds; nil if it is outside the supported date range.
   private static func time(_ value: QueryValue) -> Int64? {
     value.wholeNumber.flatMap { $0.magnitude < 1 << 55 ? $0 : nil }
   }
 
-  /// - Returns: nil for a zone that there is not.
+  /// - Returns: nil for an unknown time zone.
   private static func zone(_ values: [QueryValue], _ index: Int) -> TimeZone? {
     guard index < values.count else { return .utc }
     return values[index].plainText.flatMap { TimeZone($0) }

@@ -1,19 +1,19 @@
-/// A function of one row.
+/// A scalar function of the query language.
 ///
 /// **Source:** ksqlDB's reference, "Scalar functions" (version 0.29).
 struct QueryFunction: Sendable {
   typealias Body = @Sendable ([QueryValue]) -> QueryValue
-  /// For a function whose time or result can be far larger than its arguments.
+  /// The body of a function whose running time or result size can far exceed its argument size.
   typealias MeteredBody = @Sendable ([QueryValue], QueryMeter) -> QueryValue
-  /// The type of the result, from those of the arguments.
+  /// Computes the result type from the argument types.
   typealias Typing = @Sendable ([QueryType]) -> QueryType
 
   let name: String
-  /// How many it takes.
+  /// The allowed number of arguments.
   let arguments: ClosedRange<Int>
   let type: Typing
   let summary: String
-  /// Others give null where the first argument is null.
+  /// Whether the body handles a null first argument. Otherwise the result is null.
   private let takesNull: Bool
   private let body: MeteredBody
 
@@ -52,7 +52,7 @@ struct QueryFunction: Sendable {
   static let first: Typing = { $0.first ?? .text }
   static func always(_ type: QueryType) -> Typing { { _ in type } }
 
-  // MARK: - For every type
+  // MARK: - Functions on any type
 
   private static let general: [QueryFunction] = [
     QueryFunction("AS_VALUE", 1...1, first, "a copy of a key column, stored in the value") {

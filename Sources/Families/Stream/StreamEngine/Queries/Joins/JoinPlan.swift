@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// How a query joins one more source.
+/// The plan for joining one more source in a query.
 ///
-/// | source | joined | partners |
+/// | source | joined | matches |
 /// | --- | --- | --- |
-/// | stream | table | the row that the table has for the key at that time |
-/// | stream | stream | all records with the same key that are near enough in time |
+/// | stream | table | the table's current row for the key |
+/// | stream | stream | all records with the same key within the join window |
 /// | table | table | the row for the key; a change on either side changes the result |
 struct JoinPlan {
   enum Kind: Equatable {
@@ -17,13 +17,14 @@ struct JoinPlan {
   var kind: Kind
   var keepsLeft: Bool
   var keepsRight: Bool
-  /// What the two sides have in common: over the row so far, and over the joined row alone.
+  /// The join key on the left side, evaluated over the row so far. `rightKey` is evaluated over the
+  /// joined row.
   var leftKey: QueryExpression
   var rightKey: QueryExpression
-  /// Where the joined row begins in the whole one.
+  /// The first slot of the joined source's columns in the combined row.
   var start: Int
 
-  /// The key of the result, as either side has it.
+  /// The equivalent expressions for the result's key, one from each side if possible.
   var keys: [QueryExpression] {
     guard case .slot(let slot) = rightKey else { return [leftKey] }
     return [leftKey, .slot(start + slot)]
@@ -83,7 +84,7 @@ struct JoinPlan {
     return .stream(span)
   }
 
-  /// `o.user_id = u.id`, either way round.
+  /// Extracts the join keys from a condition such as `o.user_id = u.id`, in either operand order.
   private static func keys(
     _ join: QuerySelect.Join, _ left: QueryScope, _ right: QueryScope
   ) throws(EngineError) -> (QueryExpression, QueryExpression) {
@@ -92,7 +93,7 @@ struct JoinPlan {
     }
     if let first = try? left.bind(a), let second = try? right.bind(b) { return (first, second) }
     if let first = try? left.bind(b), let second = try? right.bind(a) { return (first, second) }
-    // One of the two has a name that there is not.
+    // Bind against both sides, so that an unknown column name reports its own error.
     var whole = left
     for entry in right.entries where !entry.isPseudo { whole.add(entry) }
     _ = (try whole.bind(a), try whole.bind(b))

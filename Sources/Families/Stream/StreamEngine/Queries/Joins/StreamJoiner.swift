@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Joins what comes from a stream: with another stream first, then with tables.
+/// Joins a stream, first with another stream and then with tables.
 struct StreamJoiner {
   struct Joined {
     var row: [QueryValue]
@@ -9,7 +9,7 @@ struct StreamJoiner {
 
   private let plan: QueryPlan
   private let meter: QueryMeter
-  /// Rows of the joined tables, by key.
+  /// The rows of each joined table, keyed by join key.
   private var tables: [NameTable<[QueryValue]>]
   private var left = StreamWindow()
   private var right = StreamWindow()
@@ -21,15 +21,15 @@ struct StreamJoiner {
     tables = plan.joins.map { _ in [:] }
   }
 
-  /// A change of a joined table.
+  /// Applies a changelog record of a joined table.
   mutating func update(_ message: Message, partition: Int, join index: Int) {
     let source = plan.joins[index].source
     guard let key = source.keyValues(message.key).first?.plainText else { return }
     tables[index][key] = source.row(message, partition: partition)
   }
 
-  /// The rows that a record makes.
-  /// - Parameter isRight: it comes from the joined stream.
+  /// Returns the joined rows that a record produces.
+  /// - Parameter isRight: whether the record comes from the joined stream.
   mutating func join(_ row: [QueryValue], at time: Int64, isRight: Bool) -> [Joined] {
     var rows = [Joined(row: row, time: time)]
     var next = 0
@@ -53,7 +53,7 @@ struct StreamJoiner {
     [QueryValue](repeating: .null, count: source.rowCount)
   }
 
-  /// Takes a record up that has been joined before.
+  /// Restores an already processed record to the join window without joining it again.
   mutating func remember(_ row: [QueryValue], at time: Int64, isRight: Bool) {
     guard let join = plan.joins.first, case .stream(let span) = join.kind, isInTime(time, span),
       let key = (isRight ? join.rightKey : join.leftKey).value(row, meter).plainText
@@ -67,8 +67,8 @@ struct StreamJoiner {
     if isRight { right.add(row, at: time, for: key) } else { left.add(row, at: time, for: key) }
   }
 
-  /// Moves the time on, and forgets what finds no partner any more.
-  /// - Returns: false for a record that comes too late.
+  /// Advances stream time and evicts the records that can no longer match.
+  /// - Returns: false for a late record.
   private mutating func isInTime(_ time: Int64, _ span: QuerySelect.Span) -> Bool {
     let kept = span.beforeMilliseconds.later(by: span.afterMilliseconds)
       .later(by: span.graceMilliseconds ?? QuerySelect.defaultGraceMilliseconds)

@@ -1,19 +1,19 @@
 import EngineAPI
 import UnicodeText
 
-/// The records of one side of a join that may still find a partner, by key.
+/// The buffered records of one side of a stream-stream join, keyed by join key.
 struct StreamWindow {
   struct Entry {
     var time: Int64
     var row: [QueryValue]
-    /// Counts the records in the order of their arrival.
+    /// The record's sequence number in arrival order.
     var number: Int
   }
 
   private var count = 0
   /// Each list is sorted by time.
   private var entries: NameTable<[Entry]> = [:]
-  /// When it was last tidied.
+  /// The cutoff time of the last eviction.
   private var tidied: Int64 = .min
 
   mutating func add(_ row: [QueryValue], at time: Int64, for key: String) {
@@ -23,14 +23,14 @@ struct StreamWindow {
     count += 1
   }
 
-  /// In the order of their arrival.
+  /// Returns a key's records within a time range, in arrival order.
   func entries(of key: String, in times: ClosedRange<Int64>) -> [Entry] {
     guard let list = entries[key] else { return [] }
     let first = list.partitionPoint { $0.time < times.lowerBound }
     return list[first...].prefix { $0.time <= times.upperBound }.sorted { $0.number < $1.number }
   }
 
-  /// Forgets what is too old; not each time, so that it costs little.
+  /// Evicts records older than `time`, at most once per `interval` to amortize the cost.
   mutating func forget(before time: Int64, every interval: Int64) {
     guard tidied == .min || time.subtractingClamped(tidied) > interval else { return }
     tidied = time

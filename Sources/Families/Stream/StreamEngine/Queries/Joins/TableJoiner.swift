@@ -1,18 +1,18 @@
 import UnicodeText
 
-/// Joins tables: a change on any side changes the rows that stand on it.
+/// Joins tables. A change on any side updates the result rows that depend on it.
 struct TableJoiner {
   struct Change {
-    /// Of the table behind `FROM`.
+    /// The key of the row in the `FROM` table.
     var keys: [QueryValue]
-    /// Nil where there is no such row any more.
+    /// The new result row; nil if it was deleted.
     var row: [QueryValue]?
   }
 
   private struct Left {
     var keys: [QueryValue]
     var row: [QueryValue]
-    /// What it has looked up in each joined table.
+    /// The key that this row looked up in each joined table.
     var lookups: [String?] = []
     var isJoined = false
   }
@@ -21,7 +21,7 @@ struct TableJoiner {
   private let meter: QueryMeter
   private var rows: NameTable<Left> = [:]
   private var tables: [NameTable<[QueryValue]>]
-  /// For each joined table the rows that look up a key.
+  /// For each joined table, maps a key to the left rows that look it up.
   private var readers: [NameTable<Set<ExactText>>]
 
   init(_ plan: QueryPlan, _ meter: QueryMeter) {
@@ -31,8 +31,8 @@ struct TableJoiner {
     readers = plan.joins.map { _ in [:] }
   }
 
-  /// - Parameter input: 0 for the table behind `FROM`, then the joined ones.
-  /// - Returns: nil for a record that can't be read.
+  /// - Parameter input: 0 for the `FROM` table, followed by the joined tables.
+  /// - Returns: nil for a record that cannot be deserialized.
   mutating func update(_ message: Message, partition: Int, input: Int) -> [Change]? {
     let source = plan.sources[input]
     let keys = source.keyValues(message.key)
@@ -65,8 +65,8 @@ struct TableJoiner {
     }
   }
 
-  /// Joins a row anew.
-  /// - Returns: nil if it has been in no result, and is in none now.
+  /// Recomputes the join for one left row.
+  /// - Returns: nil if the row had no result before and has none now.
   private mutating func join(_ name: ExactText) -> Change? {
     guard var left = rows[name] else { return nil }
     forget(left.lookups, of: name)
