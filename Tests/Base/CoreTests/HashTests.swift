@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct HashTests {
   @Test func `hashes and draws are the same for ever`() {
-    // Files and rings hold these: a change of one value is a change of format.
+    // Files and token rings depend on these values, so changing one changes the format.
     let hashes: [(String, UInt64, UInt64)] = [
       ("", 0, 0x96EB_BE17_3FF7_2A30),
       ("a", 0, 0x28D2_0533_09D2_8531),

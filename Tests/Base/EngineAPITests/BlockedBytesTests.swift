@@ -2,7 +2,7 @@ import EngineAPI
 import TestKit
 import Testing
 
-/// What is done to a byte string and to its model.
+/// An operation that is applied to both the byte string and its model.
 private enum Operation: CustomStringConvertible {
   case write(offset: Int, count: Int, byte: UInt8)
   case resize(Int)
@@ -19,7 +19,7 @@ private enum Operation: CustomStringConvertible {
   }
 
   static func random(_ random: inout SeededRandom) -> Operation {
-    // Sizes around the edges of blocks are the ones that can go wrong.
+    // Offsets near block boundaries are the most likely to expose bugs.
     let block = BlockedBytes.blockSizeBytes
     let place = max(0, block * random.below(3) + random.below(9) - 4)
     switch random.below(8) {

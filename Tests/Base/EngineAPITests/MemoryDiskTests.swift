@@ -38,7 +38,7 @@ private enum Operation: CustomStringConvertible {
   }
 }
 
-/// The disk as its promise words it: every file twice, as it is and as it was synced.
+/// A model of the disk's guarantees, which tracks each file's current and last synced contents.
 private struct Model {
   var current: [String: Int] = [:]
   var durable: [String: Int] = [:]
@@ -164,7 +164,7 @@ private struct Model {
     }
   }
 
-  /// Whether some prefix of one write over a base is what is left.
+  /// Whether `left` is the result of applying some prefix of one write to `base`.
   private func isPrefix(
     of bytes: [UInt8], at offset: Int, over base: [UInt8], _ left: [UInt8]
   ) -> Bool {

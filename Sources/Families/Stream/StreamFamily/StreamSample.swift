@@ -1,6 +1,6 @@
 import Samples
 
-/// A topic for what happens, keyed by whom it happens to.
+/// Writes each sample data set as a topic of events, keyed by customer, author or room.
 struct StreamSample: SampleWriter {
   private func script(
     _ topic: String, _ records: [(key: String, value: String)], _ contents: String

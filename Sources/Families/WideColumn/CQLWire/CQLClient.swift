@@ -1,8 +1,9 @@
 import EngineAPI
 import RemoteClient
 
-/// The client's side of Cassandra's protocol, version 4, which every release since 2.2 speaks. The
-/// node that it has found coordinates all requests, until a retry moves to the address's next one.
+/// The client side of Cassandra's native protocol, version 4, which every release since 2.2
+/// supports. The connected node coordinates all requests until a retry moves to the next node in
+/// the address.
 ///
 /// **Source:** Cassandra's `native_protocol_v4.spec`.
 final class CQLClient: ProtocolClient {
@@ -16,7 +17,7 @@ final class CQLClient: ProtocolClient {
   init(_ dialer: Dialer) throws(EngineError) {
     self.dialer = dialer
     wire = try Self.connect(dialer)
-    // The one cell of the answer is its end.
+    // The result has a single cell, so the version is at the end of the response.
     let release = try askForBytes([Self.query("SELECT release_version FROM system.local")])
     product += " " + Array(release.reversed().prefix { $0 > 0x20 }.reversed()).text
   }
@@ -47,7 +48,7 @@ final class CQLClient: ProtocolClient {
 
   var promptMark: String { dialer.address.path.isEmpty ? "" : ":\(dialer.address.path)" }
 
-  /// - Parameter words: the body of a QUERY.
+  /// - Parameter words: the last element is the body of a QUERY.
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     let query = words.last ?? []
     var isRetry = false
@@ -88,7 +89,7 @@ final class CQLClient: ProtocolClient {
   }
 
   /// Sends a request, and passes the response's warnings to the dialer.
-  /// - Throws: what an ERROR says.
+  /// - Throws: the error in an ERROR response.
   private static func exchange(
     _ opcode: CQLEnvelope.Opcode, _ body: [UInt8], over wire: Wire, _ dialer: Dialer
   ) throws(EngineError) -> (opcode: CQLEnvelope.Opcode?, body: [UInt8]) {

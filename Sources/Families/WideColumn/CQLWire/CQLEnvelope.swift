@@ -28,7 +28,7 @@ struct CQLEnvelope {
     case authResponse = 0x0F
     case authSuccess = 0x10
 
-    /// As messages name it.
+    /// The opcode's name in error messages.
     var name: String {
       switch self {
       case .authChallenge: "AUTH_CHALLENGE"
@@ -52,8 +52,8 @@ struct CQLEnvelope {
   var opcode: UInt8
   var body: [UInt8]
 
-  /// Takes the first message of some bytes.
-  /// - Returns: nil if it is not whole yet.
+  /// Parses the first message in the input.
+  /// - Returns: nil if the message is incomplete.
   static func read(_ input: Span<UInt8>) throws(CQLFault) -> (CQLEnvelope, sizeBytes: Int)? {
     guard input.count >= 4 else { return nil }
     let version = input[0]
@@ -64,7 +64,7 @@ struct CQLEnvelope {
         endsConnection: true)
     }
     guard versions.contains(version) else {
-      // Drivers look for these words, and step down.
+      // Drivers match this text and downgrade to an older protocol version.
       throw CQLFault(
         "Invalid or unsupported protocol version (\(version));"
           + " supported versions are (\(versionNames.joined(separator: ", ")))",
@@ -88,7 +88,7 @@ struct CQLEnvelope {
 
   static var versionNames: [String] { versions.map { "\($0)/v\($0)" } }
 
-  /// As the server sends it.
+  /// The message, encoded as a response.
   var bytes: [UInt8] {
     var bytes = [version | 0x80, flags]
     bytes.reserveCapacity(Self.headerSizeBytes + body.count)

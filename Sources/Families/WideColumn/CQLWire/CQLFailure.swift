@@ -1,7 +1,8 @@
 import EngineAPI
 import WideColumnEngine
 
-/// Errors as Cassandra's drivers tell them apart, with what each has besides its message.
+/// Encodes and decodes ERROR responses: the error code, the message and the fields specific to each
+/// code.
 ///
 /// **Source:** Cassandra's `native_protocol_v5.spec`, section 8.
 enum CQLFailure {
@@ -26,7 +27,7 @@ enum CQLFailure {
     case unprepared = 0x2500
   }
 
-  /// By the names of Cassandra's exceptions, which may be shortened.
+  /// Error codes by Cassandra exception name, without the `Exception` suffix.
   private static let codes: [String: Code] = [
     "Protocol": .protocol, "Authentication": .authentication, "Unavailable": .unavailable,
     "Overloaded": .overloaded, "IsBootstrapping": .isBootstrapping, "Truncate": .truncation,
@@ -42,11 +43,11 @@ enum CQLFailure {
       name.removeLast(ending.count)
     }
     if let code = codes[String(name)] { return code }
-    // A node that does not answer is one that is known to be down.
+    // An unreachable node is reported like one that is known to be down.
     return error.code == "unreachable" ? .unavailable : .server
   }
 
-  /// What a server means by the number of an ERROR.
+  /// Converts the code and message of a server's ERROR response to an `EngineError`.
   static func error(_ number: UInt32, _ message: String) -> EngineError {
     let name = codes.filter { $0.value.rawValue == number }.keys.min()
     return EngineError(name.map { $0 + "Exception" } ?? "ServerError", .usage, message)
@@ -82,7 +83,7 @@ enum CQLFailure {
       body.append(answered.received > 0 ? 1 : 0)
     case .readFailure, .writeFailure:
       appendAnswered()
-      // How many have failed; from version 5 on who and why, of which nothing is known.
+      // The failure count, or from version 5 on the reason map. Neither is tracked, so it is empty.
       body.append(bigEndian: UInt32(0))
       if code == .readFailure {
         body.append(0)
@@ -94,7 +95,7 @@ enum CQLFailure {
       for name in ["system", function.name] { body.append(name.utf8, sizedBy: UInt16.self) }
       body.append(texts: function.argumentTypes)
     case .alreadyExists:
-      // `… table "users" to keyspace "shop"`, `… keyspace "shop"`
+      // The message ends in `table "users" to keyspace "shop"` or `keyspace "shop"`.
       let names = error.message.split(separator: "\"").enumerated()
         .filter { $0.offset % 2 == 1 }.map(\.element)
       for name in [names.last ?? "", names.count > 1 ? names[0] : ""] {
@@ -105,7 +106,7 @@ enum CQLFailure {
     return body
   }
 
-  /// The function that a message is about: `execution of 'system.fromjson[text]' failed`.
+  /// The function named in an error message such as `execution of 'system.fromjson[text]' failed`.
   private struct Function {
     var name = ""
     var argumentTypes: [String] = []
@@ -121,7 +122,7 @@ enum CQLFailure {
     }
   }
 
-  /// The body of an ERROR that has a driver prepare a statement again.
+  /// The body of an UNPREPARED error, which makes the driver prepare the statement again.
   static func unprepared(_ id: [UInt8]) -> [UInt8] {
     var body: [UInt8] = []
     body.append(bigEndian: Code.unprepared.rawValue)

@@ -1,11 +1,12 @@
-/// What breaks the rules of the protocol.
+/// A violation of the native protocol.
 struct CQLFault: Error {
   var reason: String
-  /// Of the request that it is about.
+  /// The stream ID of the offending request.
   var stream: UInt16 = 0
-  /// Nobody knows where the next request begins.
+  /// Whether the connection must close because the start of the next request is unknown.
   var endsConnection = false
-  /// Of the protocol in which its sender may understand the answer; nil for the one agreed on.
+  /// The protocol version for the error response, so that the sender can parse it; nil for the
+  /// negotiated version.
   var version: UInt8?
 
   init(_ reason: String, stream: UInt16 = 0, endsConnection: Bool = false, version: UInt8? = nil) {

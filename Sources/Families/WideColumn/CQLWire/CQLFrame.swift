@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// What version 5 puts around its messages once a connection is ready: one frame has several
-/// messages, or a piece of one.
+/// The framing that protocol version 5 uses after the handshake. A frame holds several messages, or
+/// part of one.
 ///
-///     size 17 bits, whole 1 bit, 6 bits of nothing │ CRC24 3 │ payload │ CRC32 4
+///     size 17 bits, self-contained 1 bit, padding 6 bits │ CRC24 3 │ payload │ CRC32 4
 ///
 /// With LZ4, the size is followed by 17 more bits: the uncompressed size, or 0 if the payload is
 /// not compressed. Numbers are little-endian.
@@ -13,8 +13,8 @@ enum CQLFrame {
   static let payloadSizeMax = 1 << 17 - 1
   private static let checksumSizeBytes = 4
 
-  /// Takes the payload of the first frame.
-  /// - Returns: nil if it is not there yet.
+  /// Parses the first frame and returns its payload.
+  /// - Returns: nil if the frame is incomplete.
   static func read(_ input: Span<UInt8>, usesLZ4: Bool = false) throws(CQLFault)
     -> (payload: [UInt8], sizeBytes: Int)?
   {
@@ -73,8 +73,8 @@ enum CQLFrame {
     return checksum
   }
 
-  /// CRC32 of a payload, behind four bytes that nobody sends: so a payload of nothing but zeros has
-  /// another one than an empty one.
+  /// CRC32 of a payload, seeded with four fixed bytes so that an all-zero payload and an empty one
+  /// have different checksums.
   private static func checksum(of payload: ArraySlice<UInt8>) -> UInt32 {
     var checksum = CRC32()
     checksum.add([0xFA, 0x2D, 0x55, 0xCA])

@@ -3,7 +3,7 @@ import Server
 import WideColumnEngine
 import Workbench
 
-/// Statements, alone, prepared and in batches.
+/// Handles simple statements, prepared statements and batches.
 extension CQLHandler {
   // Requests.
 
@@ -95,16 +95,16 @@ extension CQLHandler {
     }
   }
 
-  // Running.
+  // Execution.
 
-  /// The keyspace that a request is about: its own one, else that of the connection; a name in the
-  /// text may choose another copy.
+  /// The request's keyspace, or else the connection's. A keyspace name in the statement can select
+  /// another copy of the data.
   private func keyspace(_ named: String?, _ parsed: DriverStatement) -> DatabaseName {
     var keyspace = named.map { DatabaseName($0) } ?? keyspace
     if let copy = parsed.copies.first {
       keyspace.copy = copy
     } else if keyspace.copy != nil, parsed.statement.isUse {
-      // `USE shop` leaves a copy.
+      // A `USE` without a copy name switches back to the original data.
       keyspace.copy = nil
     }
     return keyspace
@@ -187,7 +187,7 @@ extension CQLHandler {
     case rows, keyspace, prepared, schemaChange
   }
 
-  /// - Parameter text: as the engine says what was done: `USE shop`, `CREATED TABLE shop users`.
+  /// - Parameter text: the engine's status text, such as `USE shop` or `CREATED TABLE shop users`.
   private func finish(
     _ text: String, _ warnings: [String], _ keyspace: DatabaseName, _ exchange: Exchange
   ) {
@@ -219,7 +219,8 @@ extension CQLHandler {
     write(.result, head + body, to: exchange.stream, flags: flags)
   }
 
-  /// `CREATED TABLE shop users`: a name may have blanks, and stands last.
+  /// Encodes a schema change such as `CREATED TABLE shop users`. The name comes last and may
+  /// contain spaces.
   private static func body(ofChange text: String) -> [UInt8] {
     var body: [UInt8] = []
     for word in text.split(separator: " ", maxSplits: 3) {

@@ -5,7 +5,7 @@ import Workbench
 /// The server side of Cassandra's native protocol, versions 3 to 5.
 ///
 ///     OPTIONS ─► SUPPORTED    STARTUP ─► READY, and from then on in frames if the version is 5
-///     QUERY, PREPARE, EXECUTE, BATCH ─► RESULT or ERROR, each under the number of its request
+///     QUERY, PREPARE, EXECUTE, BATCH ─► RESULT or ERROR, with the stream ID of the request
 ///     REGISTER ─► READY, and an EVENT for each change of the schema or of a node
 ///
 /// No cql statement blocks, so pipelined requests get their responses in order. The keyspace is the
@@ -14,13 +14,13 @@ import Workbench
 /// **Source:** Cassandra's `native_protocol_v5.spec` and `native_protocol_v4.spec`.
 final class CQLHandler: ProtocolHandler {
   unowned let connection: Connection
-  /// That of the last request.
+  /// The protocol version of the last request.
   private(set) var version: UInt8 = 4
   private var isReady = false
   private var compression: CQLCompression?
-  /// Messages that have come in frames, or pieces of them.
+  /// Frame payloads that have not been handled yet, including partial messages.
   private var pending: [UInt8] = []
-  /// The one that is meant where none is named.
+  /// The default keyspace for unqualified names.
   var keyspace = DatabaseName("")
   var session: ClientSession?
   var statements = StatementCache()
@@ -69,7 +69,8 @@ final class CQLHandler: ProtocolHandler {
     return false
   }
 
-  /// The bytes are a parameter, as a span of a class's property does not compile in release builds.
+  /// Takes the bytes as a parameter because a span of a class property does not compile in release
+  /// builds.
   private static func envelope(
     in bytes: [UInt8], from start: Int
   ) throws(CQLFault) -> (CQLEnvelope, sizeBytes: Int)? {
@@ -130,7 +131,7 @@ final class CQLHandler: ProtocolHandler {
     case .execute: try execute(&reader, exchange)
     case .batch: try batch(&reader, exchange)
     case .register: try register(&reader, exchange)
-    // Nobody is asked for a password, and who tells one all the same is let in.
+    // Authentication is not required, so any credentials are accepted.
     case .authResponse: write(.authSuccess, [0xFF, 0xFF, 0xFF, 0xFF], to: exchange.stream)
     default: throw reader.fault("Wrong protocol direction, expected REQUEST, got RESPONSE")
     }
@@ -171,19 +172,19 @@ final class CQLHandler: ProtocolHandler {
     isReady = true
   }
 
-  // Answers.
+  // Responses.
 
-  /// A request that is to be answered.
+  /// The identifiers that the response to a request must carry.
   struct Exchange {
     var stream: UInt16
-    /// Nil if it is not traced.
+    /// The tracing session ID; nil if the request is not traced.
     var traceID: [UInt8]?
   }
 
-  /// A timeuuid that no other request has.
+  /// Returns a timeuuid that is unique to this request.
   private func makeTraceID() -> [UInt8] {
     traceCount += 1
-    // In 100 ns since 1582.
+    // A version 1 UUID counts 100 ns intervals since 1582.
     let ticks =
       UInt64(bitPattern: connection.client.nowMilliseconds) &* 10_000 &+ 122_192_928_000_000_000
     var id: [UInt8] = []
@@ -207,14 +208,14 @@ final class CQLHandler: ProtocolHandler {
 }
 
 extension CQLEnvelope {
-  /// Of a message that is whole.
+  /// The total size of a complete message, including its header.
   static func sizeBytes(of input: Span<UInt8>) -> Int {
     headerSizeBytes + (5..<headerSizeBytes).reduce(0) { $0 << 8 | Int(input[$1]) }
   }
 }
 
 extension RecordReader {
-  /// What drivers send for plug-ins of a server.
+  /// Skips the custom payload, which drivers send for server plug-ins.
   fileprivate mutating func skipPayload() throws(RecordFault) {
     for _ in 0..<(try bigEndian(UInt16.self)) {
       _ = try sized(by: UInt16.self)

@@ -1,27 +1,27 @@
 import EngineAPI
 import Server
 
-/// A prepared statement. All connections know it by its id, and nobody else: who has forgotten it
-/// is sent it again by its driver.
+/// A prepared statement, shared by all connections under its ID. If the server has lost it, the
+/// driver prepares it again.
 struct CQLPrepared: Equatable {
-  /// As it was sent.
+  /// The statement text, exactly as the driver sent it.
   var text: [UInt8]
-  /// That was meant where none is named.
+  /// The default keyspace when the statement was prepared.
   var keyspace: DatabaseName
-  /// What the driver knows of the columns.
+  /// The ID of the result metadata that the driver received.
   var columnsID: [UInt8]
 
   init(text: [UInt8], keyspace: DatabaseName, columnsID: [UInt8]) {
     (self.text, self.keyspace, self.columnsID) = (text, keyspace, columnsID)
   }
 
-  /// The same for the same text and keyspace, also behind a new start.
+  /// A hash of the keyspace and the text, so the ID is stable across restarts.
   var id: [UInt8] {
     let whole = Array(keyspace.text.utf8) + [0] + text
     return [UInt64(1), 2].flatMap { BigEndian.bytes(StableHash.hash(whole, seed: $0)) }
   }
 
-  /// For those who share notes.
+  /// The serialized statement, for storage in the connections' shared `notes`.
   var note: String {
     "\(keyspace.text)\0\(Hexadecimal.text(of: columnsID))\0\(String(decoding: text, as: UTF8.self))"
   }

@@ -38,7 +38,7 @@ extension CatalogQuery {
   fileprivate static let all = [
     CatalogQuery(
       "SELECT keyspace_name, table_name, column_name FROM system_schema.columns",
-      // Cells are JSON texts, which are names in quotes as well.
+      // Cells are JSON strings, which are also valid quoted identifiers.
       all: { rows in
         Dictionary(grouping: rows) { [$0[0], $0[1]] }.values.sorted { $0[0][1] < $1[0][1] }
           .flatMap { table in

@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// What the shell asks of the engine between statements.
+/// Maintenance operations that the shell calls between statements.
 extension WideColumnEngine {
   func advance() throws(EngineError) {
     guard let due = store.log.nextSyncMilliseconds, due <= environment.time.nowMilliseconds
@@ -9,7 +9,7 @@ extension WideColumnEngine {
     do throws(EngineError) {
       try storing { () throws(StorageError) in try store.log.sync() }
     } catch {
-      // Reads continue. Each write tries the buffer again, and gets this error.
+      // Reads continue. Each write retries the buffered log data and reports this error.
       if !store.log.log.hasFailedWrite { throw error }
     }
   }
@@ -37,7 +37,7 @@ extension WideColumnEngine {
     }
   }
 
-  /// What `\compact step` merges.
+  /// The number of entries that one `\compact step` merges.
   static let compactionStepEntryCount = 1000
 
   var exposure: Exposure { store.log.log.exposure }

@@ -1,37 +1,37 @@
 import EngineAPI
 import Storage
 
-/// The cql engine: what was created, the trees that hold the rows, and the sessions.
+/// The cql engine. It owns the catalog, the LSM trees that store the rows, and the sessions.
 ///
 ///     session ─► parser ─► plan (restrictions, changes) ─┬─► row producer ─► cells of a tree
 ///                                                        └─► mutation ─► commit log ─► trees
 ///
-/// A row is nothing but its cells, each with its own timestamp; what a statement reads is what the
-/// newest cells say. Nothing is changed in place: an UPDATE adds cells, a DELETE adds tombstones.
+/// A row is a set of cells, each with its own timestamp, and reads return the newest version of
+/// each cell. Nothing is updated in place: an UPDATE adds cells, and a DELETE adds tombstones.
 final class WideColumnEngine: Engine {
   let environment: Environment
   let store: CellStore
   let schemaStore: SchemaStore
   private(set) var catalog = Catalog()
   private(set) var tablesByID: [UInt32: TableSchema] = [:]
-  /// Ids of tables by the names of their indexes, behind those of their keyspaces.
+  /// Table IDs, keyed by `[keyspace, index name]`.
   private var tableIDsByIndex: [[String]: UInt32] = [:]
-  /// Ids of the tables that have materialized views.
+  /// The IDs of the tables that have materialized views.
   private var basesOfViews: Set<UInt32> = []
   var clock = WriteClock()
   var sources: ValueSources
   private(set) var sessions: [WideColumnSession] = []
-  /// Statements that wrote something, for ``changeCount``.
+  /// The number of statements that wrote data, for ``changeCount``.
   var writeCount = 0
-  /// What the last read of any session touched.
+  /// The trace of the most recent read in any session.
   var lastRead: ReadTrace?
-  /// What the last write of any session did.
+  /// The trace of the most recent write in any session.
   var lastWrite: WriteTrace?
-  /// The table that was last written or read: what views show unless they are told.
+  /// The most recently read or written table, which views show by default.
   var lastTableID: UInt32 = 0
-  /// Where the driver that asks has found this engine.
+  /// The address at which the current driver reached this engine.
   var place = ServerPlace()
-  /// What drivers have had traced.
+  /// Traces of the requests for which drivers enabled tracing.
   var traces = EventLog<QueryTrace>(countMax: QueryTrace.countMax)
   var plans = PlanCache()
   /// Set while this engine coordinates a statement in a cluster.
@@ -40,7 +40,7 @@ final class WideColumnEngine: Engine {
   var cluster: (any ClusterAccess)?
   /// The names that NetworkTopologyStrategy accepts.
   var dataCenters = [ReplicationReader.dataCenter]
-  /// Nil until somebody asks for it.
+  /// The cached schema version; nil until it is first needed.
   private var knownSchemaVersion: [UInt8]?
 
   init(environment: Environment) throws(EngineError) {
@@ -80,7 +80,7 @@ final class WideColumnEngine: Engine {
 
   // MARK: - Catalog
 
-  /// Takes a changed catalog for the present one, in the store first.
+  /// Persists a modified catalog and then makes it current.
   func adopt(_ changed: Catalog) throws(EngineError) {
     try changingSchema { () throws(StorageError) in
       try schemaStore.write(changed, insteadOf: catalog, lastTimestamp: clock.last)
@@ -90,8 +90,8 @@ final class WideColumnEngine: Engine {
     didChangeSchema()
   }
 
-  /// Puts one table into the catalog, in the store first. However many others there are, that costs
-  /// the same, as long as no copy of the catalog is held.
+  /// Persists one table and then adds it to the catalog. The cost is independent of the number of
+  /// tables, provided that no copy of the catalog is held.
   func put(_ table: TableSchema) throws(EngineError) {
     try changingSchema { () throws(StorageError) in
       try schemaStore.put(table, in: catalog, lastTimestamp: clock.last)
@@ -116,8 +116,8 @@ final class WideColumnEngine: Engine {
     didChangeSchema()
   }
 
-  /// What was written before a change of the schema reaches the disk before it: no change is there
-  /// without those that came first.
+  /// Writes the commit log before a schema change, so that the change never reaches the disk ahead
+  /// of earlier writes.
   private func changingSchema(_ change: () throws(StorageError) -> Void) throws(EngineError) {
     try storing { () throws(StorageError) in
       try store.log.write()
@@ -132,7 +132,7 @@ final class WideColumnEngine: Engine {
     plans.removeAll()
   }
 
-  /// Another one for every schema: drivers compare it.
+  /// A UUID that changes with the schema. Drivers compare it to check for schema agreement.
   var schemaVersion: [UInt8] {
     let version = knownSchemaVersion ?? newSchemaVersion()
     knownSchemaVersion = version
@@ -161,18 +161,18 @@ final class WideColumnEngine: Engine {
     }
   }
 
-  /// The table that has an index of this name.
+  /// The table that owns the named index.
   func table(withIndex index: String, in keyspace: String) -> TableSchema? {
     tableIDsByIndex[[keyspace, index]].flatMap { tablesByID[$0] }
   }
 
-  /// The materialized views of a table, by name.
+  /// The materialized views of a table, sorted by name.
   func views(of base: TableSchema) -> [TableSchema] {
     guard basesOfViews.contains(base.id) else { return [] }
     return catalog.keyspaces[base.keyspace]?.views(of: base.name) ?? []
   }
 
-  /// Runs a piece of work of the store.
+  /// Runs a storage operation and converts its error to an `EngineError`.
   func storing<Result>(
     _ work: () throws(StorageError) -> Result
   ) throws(EngineError) -> Result {
@@ -181,7 +181,7 @@ final class WideColumnEngine: Engine {
 
   // MARK: - Names
 
-  /// The table, or view, that a statement names.
+  /// Resolves a table or view name in a statement.
   func table(
     _ name: QualifiedName, _ context: StatementContext
   ) throws(EngineError) -> TableSchema {
@@ -200,11 +200,12 @@ final class WideColumnEngine: Engine {
     return table
   }
 
-  /// What a statement of a session may look at.
+  /// Creates the execution context for a session's statement.
   func context(
     for session: WideColumnSession, text: [UInt8], _ markers: MarkerSource
   ) -> StatementContext {
-    // Timestamps go on from what the disk knows: a statement that wrote nothing leaves no trace.
+    // Timestamps resume from the last stored one, so a statement that wrote nothing does not
+    // advance the clock.
     clock.last = store.lastTimestamp
     return context(keyspace: session.keyspace, text: text, markers)
   }
@@ -222,9 +223,9 @@ final class WideColumnEngine: Engine {
 
   // MARK: - Writing
 
-  /// Puts a mutation into the store, with what follows from it for indexes and views.
-  /// A coordinator sends it to the replicas instead.
-  /// - Parameter isLogged: it is a logged batch.
+  /// Stores a mutation together with the index and view updates derived from it. A coordinator
+  /// sends it to the replicas instead.
+  /// - Parameter isLogged: whether the mutation comes from a logged batch.
   func commit(_ mutation: Mutation, isLogged: Bool = false, _ context: StatementContext)
     throws(EngineError)
   {
@@ -241,7 +242,7 @@ final class WideColumnEngine: Engine {
     writeCount += 1
   }
 
-  /// Half of what a segment of Cassandra's commit log takes, as it is set there.
+  /// Cassandra's default limit: half the size of a commit log segment.
   static let mutationSizeBytesMax = 16 << 20
 
   /// Refuses a mutation that the replicas could not store.
@@ -260,7 +261,7 @@ final class WideColumnEngine: Engine {
     }
   }
 
-  /// Puts a mutation into the store as it is.
+  /// Stores a mutation without deriving index or view updates.
   func write(_ mutation: Mutation) throws(EngineError) {
     try checkSize(of: mutation)
     try storing { () throws(StorageError) in

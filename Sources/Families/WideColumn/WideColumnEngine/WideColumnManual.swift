@@ -5,14 +5,14 @@ enum WideColumnManual {
   static let manual = Manual(
     pages: Manual(markdown: EmbeddedText.files).pages + NodetoolVerb.manualPages)
 
-  /// The page whose name a text begins with; of several the longest.
+  /// The page with the longest name that is a prefix of `text`.
   static func page(beginning text: String) -> ManualPage? {
     let upper = text.uppercased()
     return manual.pages.filter { upper.hasPrefix($0.name.uppercased() + " ") }
       .max { $0.name.count < $1.name.count }
   }
 
-  /// Run before the examples of every page.
+  /// Statements that run before the examples of every page.
   static let setup = [
     "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}",
     "USE shop",

@@ -1,6 +1,7 @@
 import Samples
 
-/// A table for each question, with the partition that answers it.
+/// Writes the sample data sets with query-first modeling: one table per query, with a partition key
+/// to match.
 struct WideColumnSample: SampleWriter {
   private func keyspace(_ name: String) -> [String] {
     [

@@ -9,7 +9,7 @@ import Testing
     #expect(holds, Comment(rawValue: message))
   }
 
-  /// Values of all types, near the edges of each.
+  /// Generates values of all types, biased toward edge cases.
   private static func value(_ random: inout SeededRandom, depth: Int = 0) -> BSONValue {
     switch random.below(depth < 3 ? 19 : 16) {
     case 0: return .int32(Int32(random.below(5)) - 2)

@@ -6,8 +6,8 @@ import Testing
 
 @testable import DocumentEngine
 
-/// A call whose arguments are data runs without a script. Nobody can tell: not by its answer, not
-/// by its error, not by what it leaves behind.
+/// A call with only literal arguments bypasses the script interpreter. Its result, errors and side
+/// effects must be the same either way.
 @Suite struct CallTests {
   private static let statements = [
     "db.c.insertOne({_id: 1, a: 1, tags: ['x', 'y']})", "db.c.insertOne({_id: 1})",
@@ -44,7 +44,7 @@ import Testing
     "db.k.insertOne({_id: 1, n: 1})", "db.k.updateOne({_id: 1}, {$set: {n: 'x'}})",
     "db.c.createIndex({u: 1}, {unique: true, sparse: true})", "db.c.insertOne({_id: 30, u: 1})",
     "db.c.insertOne({_id: 31, u: 1})", "db.c.updateOne({_id: 1}, {$set: {u: 1}})",
-    // What a script puts in the place of a name counts from then on.
+    // Once a script rebinds a name, later calls must use the new binding.
     "use other", "db.c.find({_id: 1})", "use test", "db.c.find({_id: 1})",
     "db = db.getSiblingDB('other')", "db.c.find({_id: 1})", "db = db.getSiblingDB('test')",
     "db.c.findOne = x => 'mine'", "db.c.findOne({_id: 1})", "delete db.c.findOne",
@@ -76,7 +76,7 @@ import Testing
     let (direct, scripted) = (try DocumentEngine.inMemory(), try DocumentEngine.inMemory())
     let sessions = (direct.openSession(named: "main"), scripted.openSession(named: "main"))
     for statement in Self.statements {
-      // A comment is read by scripts alone.
+      // Appending a comment forces the statement through the interpreter.
       let isCommand = !statement.contains("(") && !statement.contains("=")
       let found = try answer(to: statement, sessions.0)
       let due = try answer(to: isCommand ? statement : statement + " // …", sessions.1)
@@ -86,7 +86,7 @@ import Testing
     #expect(direct.changeCount == scripted.changeCount)
   }
 
-  /// Where a statement ends is the same for what is read ahead and for all others.
+  /// The fast path and the script scanner must agree on where a statement ends.
   @Test func `ends of statements are the same by both ways`() throws {
     let starts = [
       "db.c.find({a: 1})", "db.c.find({a: 1}).limit(5)", "db.c.find({'a b': [1, 2]}, {a: 1})",

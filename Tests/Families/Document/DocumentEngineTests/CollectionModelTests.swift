@@ -5,14 +5,14 @@ import Testing
 
 @testable import DocumentEngine
 
-/// A collection with its indexes against a dictionary, through the whole engine: documents of mixed
-/// sizes grow, shrink and are deleted, between restarts, checkpoints and `\undo`.
+/// Tests a collection and its indexes against a dictionary model, through the whole engine.
+/// Documents of mixed sizes grow, shrink and are deleted between restarts, checkpoints and `\undo`.
 @Suite struct CollectionModelTests {
   enum Step {
     /// Inserts the document, or changes its size.
     case write(id: Int, sizeBytes: Int)
     case delete(from: Int, count: Int)
-    /// Fails on a duplicate key after it has replaced the documents.
+    /// An `$out` that fails on a duplicate key after it has replaced the documents.
     case failedOut
     case checkpoint, restart, crash, undo
   }

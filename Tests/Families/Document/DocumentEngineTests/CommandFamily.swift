@@ -3,8 +3,8 @@ import TestKit
 
 @testable import DocumentEngine
 
-/// The engine without its shell: a statement is a command of MongoDB as Extended JSON, run in the
-/// database `test`. So the whole harness can drive what drivers would.
+/// The engine without its shell. Each statement is a MongoDB command in Extended JSON that runs in
+/// the database `test`, so the test harness can exercise the drivers' code path.
 let commandFamily = Family(
   FamilyNames("commands"), system: "MongoDB's protocol", summary: "commands as JSON",
   manual: { Manual(pages: []) },

@@ -23,7 +23,7 @@ import Testing
 }
 
 extension Workload {
-  /// Changes of all kinds to two collections.
+  /// A workload with all kinds of changes to two collections.
   static let commands = Workload(
     family: "commands",
     setup: [

@@ -30,7 +30,7 @@ import Testing
       }
     }
 
-    /// What becomes of a document that it selects.
+    /// The expected result for a document that the statement selects.
     func result(_ document: BSONDocument) -> BSONDocument? {
       switch self {
       case .deleteOne, .deleteMany, .findOneAndDelete: nil

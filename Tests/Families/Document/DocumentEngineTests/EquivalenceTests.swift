@@ -4,7 +4,7 @@ import Testing
 
 @testable import DocumentEngine
 
-/// A query finds the same documents whatever way it takes.
+/// A query returns the same documents regardless of its plan.
 @Suite struct EquivalenceTests {
   @Test func `indexes change nothing but the way`() throws {
     for seed in Effort.seeds(4, from: 1) {
@@ -32,7 +32,7 @@ import Testing
       ]
       var document: BSONDocument = ["_id": Gen.oneOf(&source.random, ids)]
       for (name, value) in source.document() { document.append(name, value) }
-      // Two arrays in one index are refused: so are such documents.
+      // The insert may fail, because an index cannot contain parallel arrays.
       _ = try run(["insert": "c", "documents": [.document(document)]])
       if source.random.chance(1, in: 6) {
         _ = try run(["delete": "c", "deletes": [["q": ["_id": .integer(id / 2)], "limit": 1]]])
@@ -55,7 +55,7 @@ import Testing
   }
 }
 
-/// One query, by all ways.
+/// Runs one query with every plan and compares the results.
 private struct Trial {
   let query: BSONDocument
   let order: BSONDocument

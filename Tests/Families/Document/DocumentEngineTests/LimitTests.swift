@@ -4,7 +4,7 @@ import Testing
 
 @testable import DocumentEngine
 
-/// Ends a statement at a chosen reading of the gauge: by an interrupt, or with no memory left.
+/// Stops a statement at a chosen poll of the gauge, by an interrupt or by reporting no free memory.
 private final class Tripwire: MemoryGauge {
   let interrupt = InterruptFlag()
   var readingsLeft = Int.max
@@ -18,7 +18,7 @@ private final class Tripwire: MemoryGauge {
   }
 }
 
-/// No statement ends the process, and every long one can be stopped.
+/// No statement can crash the process, and every long-running one can be stopped.
 @Suite struct LimitTests {
   private static func project(_ expression: String) -> String {
     "db.c.aggregate([{$project: {x: \(expression)}}]).toArray()"
@@ -78,7 +78,7 @@ private final class Tripwire: MemoryGauge {
       Environment(time: VirtualClock(), disk: MemoryDisk(), budget: budget, seed: 1))
     let (session, client) = (engine.openSession(named: "main"), engine.openClient(named: "test"))
     let document: BSONValue = ["_id": 1, "a": .array((0..<300).map { .integer($0) })]
-    // Acknowledged without a sync: taking a statement back must not lose it.
+    // This insert is acknowledged without a sync. Rolling back a later statement must not lose it.
     let insert: BSONDocument = ["insert": "c", "documents": [document], "writeConcern": ["w": 1]]
     _ = try engine.run(insert, in: "test", session: client)
     tripwire.readingsLeft = reading

@@ -6,8 +6,8 @@ import Testing
 
 @testable import DocumentEngine
 
-/// Data in a script's text is read past the parser. Nobody can tell: not by what it holds, not by
-/// how it looks, not by its errors.
+/// Data literals in a script bypass the parser. Their values, printed form and errors must be the
+/// same either way.
 @Suite struct LiteralTests {
   private static let names = [
     "a", "b", "c1", "_id", "$x", "\"a\"", "'b c'", "\"größe\"", "\"\"", "größe", "class", "get",
@@ -24,7 +24,7 @@ import Testing
     "4.9e-324", "1.7976931348623157e308", "1e999",
     "179769313486231580793728971405303415079934132710",
   ]
-  /// How a value is used: as it is, taken apart, changed, or in another one.
+  /// Ways to use a literal: directly, destructured, mutated, or nested in another value.
   private static let uses = [
     "(@)", "x = @", "x = @; x.b = 1; x", "JSON.stringify(@)", "Object.keys(@)", "[...@]",
     "({...@})",
@@ -80,13 +80,13 @@ import Testing
     let seeds = Effort.seeds(400, from: 1)
     for seed in seeds {
       var random = SeededRandom(seed: seed)
-      // What scripts have left behind is the same in both.
+      // Both shells must keep the same script state, so reset them together.
       if seed % 100 == 0 { (shell, parsing) = (Self.shell(engine), Self.shell(engine)) }
       parsing.realm.literalReader = nil
       let use = random.chance(1, in: 2) ? "(@)" : Gen.oneOf(&random, Self.uses)
       let parts = use.split(separator: "@", omittingEmptySubsequences: false)
       var text = ""
-      // The second script has the shape of the first, and runs what was compiled for it.
+      // The second script has the same shape as the first, so it reuses the compiled code.
       for _ in 0..<2 {
         text = String(parts[0])
         for part in parts.dropFirst() { text += Self.literal(&random) + part }
@@ -105,7 +105,7 @@ import Testing
     #expect(reusedCount >= seeds.count / 10, "scripts were compiled once for \(reusedCount) others")
   }
 
-  /// A document that writes itself gives the text that its parts would give.
+  /// Rendering an encoded document directly gives the same text as rendering its decoded fields.
   @Test func `documents are shown the same with and without their parts`() throws {
     let renderer = Renderer(Presentation(format: .json))
     func text(_ value: EngineAPI.Value) throws -> String {

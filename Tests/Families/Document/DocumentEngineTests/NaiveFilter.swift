@@ -17,7 +17,7 @@ enum NaiveFilter {
     }
   }
 
-  /// The values that a path leads to; nil stands for a missing field.
+  /// The values at a path; nil represents a missing field.
   private static func values(_ value: BSONValue?, _ path: ArraySlice<String>) -> [BSONValue?] {
     guard let name = path.first else { return [value] }
     switch value {
@@ -32,7 +32,7 @@ enum NaiveFilter {
     value.document?.names.first?.hasPrefix("$") ?? false
   }
 
-  /// - Parameter expands: an array stands for its elements too.
+  /// - Parameter expands: whether an array also matches through its elements.
   private static func holds(_ condition: BSONValue, _ found: [BSONValue?], expands: Bool) -> Bool {
     guard isOperators(condition), let operators = condition.document else {
       return holds("$eq", condition, found, expands: expands)

@@ -3,7 +3,7 @@ import TestKit
 
 @testable import DocumentEngine
 
-/// Documents and queries drawn at random, close enough to each other that queries find something.
+/// Generates random documents and queries that are similar enough for the queries to match.
 struct RandomDocuments {
   var random: SeededRandom
 

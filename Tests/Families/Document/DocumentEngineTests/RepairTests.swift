@@ -4,8 +4,8 @@ import Testing
 
 @testable import DocumentEngine
 
-/// Writes a folder as the releases did whose record pages lost documents. In all tests document 3
-/// makes its page grow, and deleting 1 and 2 then loses it.
+/// Writes a data folder like the releases whose record pages lost documents. In all tests, document
+/// 3 makes its page grow, and deleting 1 and 2 then loses it.
 private final class LegacyFolder {
   private let disk = MemoryDisk()
   private var engine: DocumentEngine
@@ -71,7 +71,7 @@ private final class LegacyFolder {
     collection.records.remove(record)
   }
 
-  /// Deletes 1 and 2, and drops 3 from memory without a word to the journal.
+  /// Deletes 1 and 2, and drops 3 from memory without writing to the journal.
   func lose(checkpoints: Bool) throws {
     try delete(1)
     try delete(2)

@@ -5,10 +5,9 @@ import Testing
 
 @testable import DocumentEngine
 
-/// Whatever a script holds, says or asks for: there is an answer before long, and the session goes
-/// on.
+/// Every script finishes promptly with a result or an error, and the session stays usable.
 @Suite struct ScriptFuzzTests {
-  /// A machine with little memory.
+  /// Simulates a machine with little memory.
   private final class Memory: MemoryGauge {
     func freeBytes(wanted: Int) -> Int { 64 << 20 }
   }
@@ -20,7 +19,7 @@ import Testing
     "Decimal128('9.999999999999999999999999999999999E+6144')", "Decimal128('1E-6176')",
     "Decimal128('-Infinity')", "10n ** 400n",
   ]
-  /// `N` is a number, `V` a value.
+  /// Value templates, in which `N` is replaced by a number and `V` by another value.
   private static let values = [
     "(a = {}, a.a = a)", "(a = [1], a.push(a), a)", "(m = new Map(), m.set('m', m))",
     "(s = new Set(), s.add(s))",
@@ -68,7 +67,7 @@ import Testing
     "db.c.aggregate([{$densify: {field: 'n', range: {step: N, bounds: [N, N]}}}])",
     "Math.max(...Array(N))", "String.fromCharCode(N)",
   ]
-  /// Expressions of pipelines.
+  /// Aggregation expression templates.
   private static let expressions = [
     "{$range: [N, N, N]}", "{$substrCP: ['$t', N, N]}", "{$substrBytes: ['$t', N, N]}",
     "{$slice: ['$l', N, N]}", "{$pow: [N, N]}",
@@ -160,7 +159,7 @@ import Testing
         let seconds = Date().timeIntervalSince(start)
         if seconds > 20 { return "\(text.prefix(300)) took \(Int(seconds)) s" }
       }
-      // What it was left with is no reason to fail.
+      // The session must still work after the script.
       let isAlive = try session.execute("1 + 1")
       guard case .value(.int32(2)) = isAlive else { return "1 + 1 is \(isAlive)" }
       return nil

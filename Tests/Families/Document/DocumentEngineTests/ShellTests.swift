@@ -2,7 +2,7 @@ import DocumentEngine
 import TestKit
 import Testing
 
-/// What is typed, and what comes of it.
+/// Checks the shell's output for typed input.
 @Suite struct ShellTests {
   @Test(arguments: try GoldenScript.all(in: "Scripts/Shell")) func `scripts`(script: GoldenScript)
     throws

@@ -4,7 +4,7 @@ import Testing
 
 @testable import DocumentEngine
 
-/// Each hand-managed structure against a plain array or dictionary, checked after every step.
+/// Tests each custom data structure against a plain array or dictionary after every step.
 @Suite struct StructureModelTests {
   // MARK: - Record pages
 
@@ -139,7 +139,7 @@ import Testing
     }
   }
 
-  /// A tree built in bulk, as opening does.
+  /// A bulk-loaded tree, as built at startup.
   private static func rebuilt(_ entries: [Entry]) -> KeyTree {
     var sorter = KeySorter()
     for entry in entries {

@@ -4,7 +4,7 @@ import ServerKit
 import TestKit
 import Testing
 
-/// doc on several nodes.
+/// Tests the doc family on several nodes.
 struct ClusterTests {
   @Test(arguments: try GoldenScript.all(in: "Scripts/Cluster"))
   func `a cluster responds as the script says`(script: GoldenScript) throws {

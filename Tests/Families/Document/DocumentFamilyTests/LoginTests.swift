@@ -2,7 +2,7 @@ import DocumentFamily
 import ServerKit
 import Testing
 
-/// Logins at the server, by the client of `\connect`.
+/// Tests authentication at the server, using the `\connect` client.
 struct LoginTests {
   @Test(arguments: [
     ("ann:s%C3%A9same@db/test", true), ("ann:s%C3%A9same@db/test?authMechanism=SCRAM-SHA-1", true),

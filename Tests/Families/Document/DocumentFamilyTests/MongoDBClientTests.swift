@@ -48,7 +48,7 @@ struct MongoDBClientTests {
     #expect(batchCounts == counts && reply.contains("duplicate") == arguments.contains("bad"))
   }
 
-  /// - Parameter respond: answers the commands on the collection `c`.
+  /// - Parameter respond: returns the reply to each command on the collection `c`.
   private func connectToMongoDB(respond: @escaping (BSONDocument) -> BSONDocument) {
     prompt.network.others[1] = { request in
       guard let command = try? BSONDocument(checking: Array(request.dropFirst(21))) else {

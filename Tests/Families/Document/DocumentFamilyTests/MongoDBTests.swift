@@ -10,11 +10,11 @@ import Testing
 @testable import Server
 @testable import Workbench
 
-/// MongoDB's protocol, from bytes to bytes.
+/// Tests MongoDB's wire protocol at the byte level.
 @Suite struct MongoDBTests {
   private let harness = Harness([documentFamily])
 
-  /// A command in a message of its own.
+  /// Wraps a command in an OP_MSG message.
   private static func message(_ command: BSONDocument, id: Int32 = 7) -> [UInt8] {
     var bytes: [UInt8] = []
     bytes.append(littleEndian: Int32(21 + command.bytes.count))
@@ -22,7 +22,7 @@ import Testing
     return bytes + [0] + command.bytes
   }
 
-  /// The documents of answers, without what is told with all of them.
+  /// The reply documents, without the `operationTime` field that every reply has.
   private static func documents(in output: [UInt8]) -> [BSONDocument] {
     var (documents, rest) = ([BSONDocument](), output[...])
     while let size = rest.int32(at: rest.startIndex), size <= rest.count {
@@ -75,7 +75,7 @@ import Testing
     #expect(harness.reception.workbench.clients.first?.program == "books")
   }
 
-  /// Bytes that are no message, and a part of the last answer.
+  /// Malformed messages, each with a substring of the expected final reply.
   private static let broken: [(bytes: [UInt8], answer: String)] = [
     (Array("GET / HTTP/1.1\r\n".utf8), "over HTTP on the native driver port"),
     ([0, 0, 0, 7] + [UInt8](repeating: 0, count: 12), "48000000 bytes"),
@@ -196,7 +196,7 @@ import Testing
     #expect(run(count, from: second) == #"{"n":0}"#)
     let distinct: BSONDocument = ["distinct": "c", "key": "_id", "$db": "t"]
     #expect(run(Self.inTransaction(distinct), from: second) == #"{"values":[1]}"#)
-    // The session lives as long as one of the connections that have used it.
+    // The session stays alive while any connection that has used it is open.
     harness.reception.close(first)
     let commit = Self.inTransaction(["commitTransaction": 1, "$db": "admin"])
     #expect(run(commit, from: second) == "{}")

@@ -1,8 +1,8 @@
 import ServerKit
 
 extension Recordings {
-  /// PyMongo 4.20.3: three documents in, a cursor with a batch size of 1, a transaction, a document
-  /// that is there already, the end.
+  /// Recorded from PyMongo 4.20.3: an insert of three documents, a cursor with a batch size of 1, a
+  /// transaction, a duplicate insert, and the disconnect.
   static let pymongo = [
     """
     fwEAAGmYPGQAAAAA3QcAAAAAAAAAagEAABBpc21hc3RlcgABAAAACGhlbGxvT2sAAQJiYWNrcHJlc3N1cmUAAgAAADIA
@@ -53,6 +53,6 @@ extension Recordings {
     """,
   ]
 
-  /// The cursor that PyMongo was given then.
+  /// The cursor ID that PyMongo received in the recording.
   static let pymongoCursor: Int64 = 2_551_649_841_166_163_023
 }

@@ -5,11 +5,11 @@ import Testing
 
 @testable import GraphEngine
 
-/// No clause sees half of what another does: a query answers, and leaves behind, what it would if
-/// all rows passed one clause before the next one began.
+/// No clause sees another's partial effects. A query's results and side effects must be the same as
+/// if all rows passed through each clause before the next one began.
 @Suite struct ClauseOrderTests {
-  /// Writes queries. Nodes get other numbers where clauses run in turn, so nothing that it writes
-  /// depends on the order of rows: values are counted up, not set to what a row has.
+  /// Generates random queries. Node IDs differ when clauses run one at a time, so no query may
+  /// depend on row order: values are incremented instead of being set from a row.
   private struct Author {
     var random: SeededRandom
     private var (nodes, links, count): ([String], [String], Int) = ([], [], 0)
@@ -129,7 +129,7 @@ import Testing
     mutating func query() -> String {
       (nodes, links, count, hasWritten) = ([], [], 0, false)
       var text = random.chance(1, in: 3) ? "UNWIND [1, 2] AS i" : reading()
-      // Each clause that reads multiplies the rows.
+      // Each reading clause multiplies the number of rows.
       var readingCount = 0
       for _ in 0..<(1 + random.below(5)) {
         let isReading = readingCount < 1 && random.chance(1, in: 3)
@@ -146,11 +146,11 @@ import Testing
     }
   }
 
-  /// What there is, without the numbers of nodes.
+  /// Queries that dump the graph's contents, without node IDs.
   private static let questions = [
     "MATCH (n) RETURN labels(n), n.x, n.y, n.z;",
     "MATCH (a)-[r]->(b) RETURN type(r), labels(a), a.x, a.y, labels(b), b.x, b.y;",
-    // The same by way of the index.
+    // Read the same nodes through the index.
     "UNWIND range(0, 9) AS i MATCH (n:A {x: i}) RETURN i, labels(n), n.y;",
   ]
 
@@ -215,7 +215,7 @@ import Testing
         if found != expected { return "\(query)\n\(found) is not \(expected)" }
         let state = try Self.state(of: inTurns)
         if try Self.state(of: database) != state { return "\(query)\nleft something else" }
-        // What was committed is there after the power was cut, with or without a snapshot.
+        // Committed changes survive a crash, with or without a snapshot.
         if random.chance(1, in: 2) { try database.checkpoint() }
         disk.crash(tearing: &random)
         if try Self.state(of: GraphDatabase(Self.environment(disk))) != state {

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// A record batch as a producer has put it together, checked, with the offsets of its partition.
+/// A validated record batch from a producer, with offsets assigned by its partition.
 ///
-/// Its bytes stay as they came but for what only the broker knows: offsets, its own clock, the
-/// topic's compression.
+/// The broker keeps the producer's bytes and changes only the offsets, the log append time and, if
+/// the topic requires it, the compression.
 ///
 /// **Source:** Kafka's `ProduceRequest.validateRecords` and `LogValidator`.
 struct SentBatch {
@@ -59,8 +59,8 @@ struct SentBatch {
     }
   }
 
-  /// Looks at all records.
-  /// - Returns: the records, if they are to be packed anew, and the latest of their times.
+  /// Validates every record in the batch.
+  /// - Returns: the records, if they must be recompressed, and their largest timestamp.
   private static func read(
     _ bytes: [UInt8], _ header: BatchHeader, _ log: PartitionLog, now: Int64
   ) throws(EngineError) -> (messages: [Message], maxTimestamp: Int64) {

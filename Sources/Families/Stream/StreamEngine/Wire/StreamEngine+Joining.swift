@@ -1,12 +1,14 @@
 import EngineAPI
 
-/// The group coordinator, as far as drivers do their part by themselves.
+/// The group coordinator's side of JoinGroup and SyncGroup, in which drivers compute the
+/// assignment.
 ///
-/// **Source:** Kafka's `GroupCoordinator`. **Differs:** a new member has its id with the first
-/// answer, and does not have to ask for it before; no group waits for more members than there are.
+/// **Source:** Kafka's `GroupCoordinator`. **Differs:** a new member gets its ID in the first
+/// response and does not have to request it beforehand, and a rebalance never waits for additional
+/// members.
 extension StreamEngine {
-  /// Takes a driver in, or hears that it joins again.
-  /// - Returns: its id, and whether the group has not known it before.
+  /// Adds a driver to a group, or handles its rejoin.
+  /// - Returns: the member ID, and whether the member is new to the group.
   func admit(_ call: DriverCall, to group: ConsumerGroup) throws(EngineError) -> (
     id: String, isNew: Bool
   ) {
@@ -26,7 +28,7 @@ extension StreamEngine {
     if let old, group.leader == old.id { group.leader = member.id }
     let isSame = old?.driver?.subscriptions == member.driver?.subscriptions
     let isBack = old.map { $0.id != member.id } ?? false
-    // Whoever has not got the answer, or was away for a moment, gets it again.
+    // A member that missed the response, or was briefly disconnected, gets the same response again.
     if isSame, group.state == .completingRebalance { return (member.id, false) }
     if isSame, group.state == .stable, isBack || group.leader != member.id {
       return (member.id, false)
@@ -83,8 +85,8 @@ extension StreamEngine {
     return member
   }
 
-  /// The connection is gone over which a driver has joined. One that knows its id comes again by
-  /// another.
+  /// Handles a disconnect during JoinGroup. A member that already has its ID stays in the group,
+  /// since it can rejoin over another connection.
   func giveUpJoining(_ id: String, isNew: Bool, in group: ConsumerGroup) {
     guard let index = group.index(of: id), group.members[index].driver?.isJoining == true else {
       return
@@ -98,12 +100,12 @@ extension StreamEngine {
         member.noteHeartbeat(now: now)
       }
     }
-    // What the disk refuses now, the next step of the group finds.
+    // If the write fails here, the group's next state change reports the disk error.
     do throws(EngineError) { try beginRebalance(group, "\(name) disconnected") } catch {}
   }
 
-  /// Gives everybody what the leader has worked out.
-  /// - Parameter shares: by member, as drivers write it.
+  /// Distributes the group leader's assignment to all members.
+  /// - Parameter shares: each member's assignment, in the consumer protocol's encoding.
   func shareOut(_ shares: [String: [UInt8]], in group: ConsumerGroup) throws(EngineError) {
     var isGivenUp = false
     for member in group.members {
@@ -123,7 +125,7 @@ extension StreamEngine {
     group.state = .stable
     hasRegrouped = true
     try write(group)
-    // Drivers that lose something join again by themselves.
+    // Drivers that lose partitions rejoin on their own.
     if isGivenUp, group.assignor == Assignor.cooperativeSticky.rawValue {
       try beginRebalance(group, Self.secondRoundCause)
     }

@@ -1,16 +1,17 @@
 import EngineAPI
 
-/// Messages as Kafka's clients send them.
+/// Handles requests from Kafka clients.
 extension StreamSession {
-  /// Answers a message that changes nothing.
+  /// Responds to a read-only request.
   func peek(request: any Request) throws(EngineError) -> Outcome? {
     guard let request = request as? KafkaRequest, request.message.isReading else { return nil }
     return try answer(DriverCall(session: self, sent: request, isStatement: false))
   }
 
-  /// Does what a message asks for.
-  /// - Returns: the answer as bytes, with milliseconds in front if it may wait so long for more;
-  ///   `.nothing` if the client wants none. Nil if this only may not be done by asking.
+  /// Executes a request.
+  /// - Returns: the encoded response, preceded by a time in milliseconds if it may wait that long
+  ///   for more data; `.nothing` if the client expects no response; nil if a peek cannot serve the
+  ///   request because it changes state.
   func answer(_ call: DriverCall) throws(EngineError) -> Outcome? {
     guard call.sent.hasKnownVersion else { return call.sent.versionRefusal }
     do throws(EngineError) {
@@ -30,7 +31,7 @@ extension StreamSession {
       case .waiting(let wait): return self.wait(wait, for: call)
       }
     } catch {
-      // What ends a statement from outside is not the broker's to say.
+      // An interrupt is not a broker error, so it does not become a Kafka error response.
       if error.category == .interrupted { throw error }
       return call.sent.refusal(error)
     }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Topics as administrators make, grow and delete them.
+/// Admin requests that create and delete topics, add partitions and delete records.
 enum TopicMessages {
   static let all = [
     DriverMessage(
@@ -49,7 +49,8 @@ enum TopicMessages {
     ]
   }
 
-  /// Checks a placement. A response has no field for a hint, so it becomes part of the message.
+  /// Validates a replica placement. A response has no field for a hint, so the hint becomes part of
+  /// the message.
   private static func check(_ placement: ReplicaPlacement, _ count: Int, _ call: DriverCall)
     throws(EngineError)
   {

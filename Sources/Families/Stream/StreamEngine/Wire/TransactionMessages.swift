@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Producers' numbers, and their transactions.
+/// Requests for producer IDs and transactions.
 enum TransactionMessages {
   static let all = [
     DriverMessage(
@@ -71,7 +71,7 @@ enum TransactionMessages {
         "InvalidTxnTimeoutException", .constraint,
         "The transaction timeout is larger than \(timeoutMillisecondsMax), or not larger than 0")
     }
-    // Who knows its number goes on with it, unless somebody else has taken over.
+    // A producer that sends its ID and epoch keeps the ID, unless a newer producer has fenced it.
     if call.form.version >= 3, request.integer("producer") >= 0,
       let state = call.broker.transactions[id],
       state.producerID != request.integer("producer")
@@ -83,7 +83,7 @@ enum TransactionMessages {
     return ["producer": .int64(producer.id), "epoch": .number(producer.epoch)]
   }
 
-  /// The producer of a message.
+  /// Returns the producer that sent a request.
   /// - Throws: `InvalidPidMappingException`, `ProducerFencedException`
   private static func producer(_ call: DriverCall) throws(EngineError) -> ProducerIdentity {
     let request = call.request
@@ -97,7 +97,7 @@ enum TransactionMessages {
     let producer = ProducerIdentity(
       id: state.producerID, epoch: Int16(truncatingIfNeeded: request.integer("epoch")))
     do throws(EngineError) { _ = try call.broker.transaction(of: producer) } catch {
-      // Before version 2 drivers know one name only for that.
+      // Before version 2, drivers recognize fencing only as `INVALID_PRODUCER_EPOCH`.
       throw call.form.version < 2 ? .invalidProducerEpoch(error.message) : error
     }
     return producer
@@ -163,7 +163,7 @@ enum TransactionMessages {
 
   private static func commitOffsets(_ call: DriverCall) throws(EngineError) -> DriverAnswer {
     let producer = try producer(call)
-    // Older versions do not say who commits.
+    // Requests before version 3 do not identify the group member.
     if call.form.version >= 3, !call.request.text("member").isEmpty {
       try OffsetMessages.checkMembership(call)
     }
@@ -178,7 +178,7 @@ enum TransactionMessages {
     return ["topics": topics]
   }
 
-  // What there is.
+  // Describing and listing transactions.
 
   private static func describe(_ call: DriverCall) throws(EngineError) -> DriverAnswer {
     [

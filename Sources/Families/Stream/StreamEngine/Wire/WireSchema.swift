@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// The fields of one of Kafka's messages, from a line that tells them.
+/// The fields of a Kafka message, parsed from a one-line schema definition.
 ///
 ///     group:s generation:i4@1=-1 topics:[name:s partitions:[i4]]?
 ///
-/// | type | is |
+/// | syntax | meaning |
 /// | --- | --- |
 /// | `b`, `i1`, `i2`, `i4`, `i8` | a boolean, integers by their size |
 /// | `s`, `d`, `u` | a string, bytes, a UUID |
 /// | `[…]` | a list of a type, or of records with such fields |
-/// | `?` behind it | it may be null |
-/// | `@3`, `@0-2` | the versions that have the field; all of them without |
+/// | `?` suffix | the field is nullable |
+/// | `@3`, `@0-2` | the versions that have the field; all versions if omitted |
 /// | `=-1` | the default, for a value that is omitted or a version that lacks the field |
 struct WireSchema: Sendable {
   struct Field: Sendable {
@@ -30,7 +30,7 @@ struct WireSchema: Sendable {
 
   let fields: [Field]
 
-  /// - Parameter text: must be of the form above.
+  /// - Parameter text: a definition in the syntax that ``WireSchema`` describes.
   init(_ text: String) {
     var parser = Parser(text: Array(text.utf8))
     fields = parser.fields()
@@ -65,7 +65,7 @@ struct WireSchema: Sendable {
       return String(decoding: part, as: UTF8.self)
     }
 
-    /// Up to the end, or to a bracket that closes.
+    /// Parses fields up to the end of the text or a closing bracket.
     mutating func fields() -> [Field] {
       var fields: [Field] = []
       while true {
@@ -111,8 +111,8 @@ struct WireSchema: Sendable {
   }
 }
 
-/// How a message is written: newer versions are flexible, with sizes as varints and room for fields
-/// that only some know.
+/// The encoding of a message. Newer versions are flexible: they have varint lengths and tagged
+/// fields.
 struct WireForm: Equatable, Sendable {
   var version: Int
   var isFlexible = false

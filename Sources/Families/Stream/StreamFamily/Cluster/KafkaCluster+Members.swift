@@ -51,7 +51,7 @@ extension KafkaCluster {
   }
 
   /// Whether the controller must ignore a broker's heartbeats. A delayed one would otherwise
-  /// register the broker again, and make it a voter that never answers.
+  /// register the broker again, and make it a voter that never responds.
   func isRemoved(_ node: Int) -> Bool { node == leavingNode || cluster.nodes[node].hasLeft }
 
   private func isVoter(_ node: Int) -> Bool {

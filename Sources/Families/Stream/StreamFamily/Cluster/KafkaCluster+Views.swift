@@ -56,7 +56,7 @@ extension KafkaCluster {
       ], nodes: rows, conclusion: conclusion(reports))
   }
 
-  /// The most serious problem of the cluster, or that there is none.
+  /// Describes the cluster's most serious problem, or reports that there is none.
   private func conclusion(_ reports: [PartitionReport]) -> String {
     func partitions(where test: (PartitionReport) -> Bool) -> String? {
       let found = reports.filter(test)

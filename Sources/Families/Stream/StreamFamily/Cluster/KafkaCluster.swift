@@ -227,7 +227,7 @@ final class KafkaCluster: ClusterModel {
     }
   }
 
-  /// Retries until a controller has committed a record, and then gives the brokers a moment to
+  /// Retries until a controller has committed a record, and then waits briefly for the brokers to
   /// apply it.
   func commit(
     _ record: MetadataRecord, via node: Int?, deadline: Tick, done: @escaping (EngineError?) -> Void
@@ -247,7 +247,7 @@ final class KafkaCluster: ClusterModel {
       }
       wait(atMost: 20 * Ticks.millisecond, until: isApplied) { _ in done(result.error) }
     }
-    // The node that has the request can stop without answering.
+    // The node that received the request can stop without responding.
     network.after(Self.proposalTimeout, on: nil) { answer(nil) }
     let receiver = node.map { cluster.isRunning($0) ? nodes[$0] : nil } ?? controller
     guard let receiver else { return answer(nil) }

@@ -5,9 +5,9 @@ import Topologies
 
 /// One client of a ``KafkaCluster``.
 ///
-/// A client that is connected to a broker gets that broker's answer. Any other client behaves like
-/// an idempotent producer: it retries until a leader is available, and it sends records again only
-/// if the new leader does not have them.
+/// A client that is connected to a broker gets that broker's response. Any other client behaves
+/// like an idempotent producer: it retries until a leader is available, and it sends records again
+/// only if the new leader does not have them.
 final class KafkaConnection: ClusterConnection {
   /// `retry.backoff.max.ms`
   private static let backoffMax = Ticks.second
@@ -23,7 +23,7 @@ final class KafkaConnection: ClusterConnection {
     var savepoint: GatewaySession.Savepoint
     var deadline: Tick
     var backoff = 2 * Ticks.millisecond
-    /// The attempts that appended records. A later leader can turn out to have those of any one.
+    /// The attempts that appended records. A later leader may have the records of any of them.
     var attempts: [(outcome: Outcome, effects: StatementEffects)] = []
 
     init(
@@ -169,7 +169,8 @@ final class KafkaConnection: ClusterConnection {
     }
   }
 
-  /// Answers a driver when its writes are committed, or when this broker can no longer commit them.
+  /// Responds to a driver when its writes are committed, or when this broker can no longer commit
+  /// them.
   private func respond(
     to request: KafkaRequest, _ run: Run, _ outcome: Outcome, _ effects: StatementEffects
   ) {

@@ -7,12 +7,12 @@ import Topologies
 struct ReceivedFetch {
   /// The follower's incarnation, and the number of the fetch in it.
   var id: (incarnation: Int, number: Int)
-  /// Nil once it has been answered.
+  /// The pending request; nil once the leader has responded.
   var request: ReplicaFetch?
   var arrivalMilliseconds: Int
 }
 
-/// Long polling between followers and leaders. A leader holds a fetch until it has news. After
+/// Long polling between followers and leaders. A leader holds a fetch until it has an update. After
 /// `replica.fetch.wait.max.ms` the follower replaces it, which also recovers from a lost message.
 extension KafkaNode {
   func renewFetches() {
@@ -38,7 +38,7 @@ extension KafkaNode {
     }
   }
 
-  /// Answers the waiting fetches that now have news, and sends new ISR proposals.
+  /// Completes the waiting fetches that now have updates, and sends new ISR proposals.
   func sendNews() {
     while broker.hasNews {
       broker.hasNews = false

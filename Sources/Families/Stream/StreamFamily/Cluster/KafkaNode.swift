@@ -29,15 +29,15 @@ final class KafkaNode: RaftStateMachine {
   let broker: ClusterBroker
   unowned let model: KafkaCluster
   private(set) var appliedIndex = 0
-  /// As a follower, by leader: the last fetch that it sent.
+  /// The last fetch that this follower sent to each leader.
   var sentFetches: [Int: (number: Int, time: Tick)] = [:]
   var fetchCount = 0
-  /// As a leader, by follower: the last fetch that arrived.
+  /// The last fetch that this leader received from each follower.
   var receivedFetches: [Int: ReceivedFetch] = [:]
   private unowned let quorum: RaftGroup
   private var metadata: ClusterMetadata
   private var lastError: EngineError?
-  /// As the active controller, by broker: when its session was last renewed.
+  /// The time at which the active controller last renewed each broker's session.
   private var heartbeats: [Int: Tick] = [:]
 
   init(
@@ -196,7 +196,7 @@ final class KafkaNode: RaftStateMachine {
     }
   }
 
-  /// Fences the brokers whose sessions have expired. A new controller starts all sessions anew.
+  /// Fences the brokers whose sessions have expired. A new controller restarts all session timers.
   private func superviseBrokers() {
     guard isController else { return }
     for node in metadata.liveBrokers {

@@ -2,7 +2,7 @@ import EngineAPI
 import StreamEngine
 import Topologies
 
-/// A Kafka client's request on its way to the brokers. The client sees one broker.
+/// Routes a Kafka client's request to the brokers. The client sees a single broker.
 ///
 /// | requests | go to |
 /// | --- | --- |
@@ -32,7 +32,7 @@ struct KafkaRoute {
     case "DescribeLogDirs": return try describeLogDirectories()
     case "InitProducerId": return try allocateProducerID()
     case "Metadata":
-      // A broker cannot answer by peeking if it has to create a topic.
+      // A peek cannot serve the request if the broker has to create a topic.
       let home = try cluster.session(of: client, at: try cluster.home())
       if let outcome = try home.peek(request: request) { return outcome }
       return try broadcast()
@@ -99,7 +99,7 @@ struct KafkaRoute {
     return Value.Field("topics", .array(topics))
   }
 
-  /// The home broker answers for a partition that does not exist.
+  /// The broker that owns a partition, or the home broker if the partition does not exist.
   private func owner(of part: Part, home: Int) -> Int {
     cluster.map.places["\(part.topic)/\(part.fields.partition)"] ?? home
   }

@@ -113,7 +113,8 @@ final class StreamRouter: ShardRouter {
     return zip(answers.map(\.node), try cluster.results(answers)).map { ($0, $1) }
   }
 
-  /// - Parameter partition: nil lets the home broker answer, or report that there is none.
+  /// - Parameter partition: nil runs the statement at the home broker, which reports any missing
+  ///   partition.
   private func run(
     _ statement: ClientStatement, atOwnerOf partition: String?, _ client: ShardClient,
     _ cluster: ShardedEngine
@@ -122,7 +123,7 @@ final class StreamRouter: ShardRouter {
     return try run(statement, at: [node], client, cluster)[0].outcome
   }
 
-  // Answers.
+  // Results.
 
   /// Reads from all brokers. The read does not wait if any broker returned records.
   private func read(
@@ -144,7 +145,8 @@ final class StreamRouter: ShardRouter {
     return rows.isEmpty ? .records(records) : Outcome.joined(rows)
   }
 
-  /// What brokers say of partitions, each of its own; of all else they say the same.
+  /// Merges the brokers' results. Rows about a partition come from its owner, and all other rows
+  /// are the same on every broker.
   private func merged(_ answers: [(node: Int, outcome: Outcome)], _ cluster: ShardedEngine)
     throws(EngineError) -> Outcome
   {
@@ -251,7 +253,8 @@ final class StreamRouter: ShardRouter {
     try keeper(at: node, cluster).partitions.reduce(0) { $0 + $1.offsets.count }
   }
 
-  /// Records keep their offsets, and no client can write those.
+  /// Rejects merging brokers: moved records must keep their offsets, and clients cannot set
+  /// offsets.
   func checkMerge() throws(EngineError) {
     throw EngineError(
       "UnsupportedVersionException", .unsupported,
@@ -278,7 +281,7 @@ final class StreamRouter: ShardRouter {
 extension Record {
   fileprivate subscript(name: String) -> Value? { fields.first { $0.name == name }?.value }
 
-  /// `orders/0`, of a record that tells of a partition; nil for others.
+  /// The partition that this record describes, such as `orders/0`; nil if it describes none.
   fileprivate var partitionName: String? {
     switch self["partition"] {
     case .text(let name)?: Self.partitionName(name)
@@ -288,7 +291,7 @@ extension Record {
     }
   }
 
-  /// `orders-0` as `orders/0`.
+  /// Converts `orders-0` to `orders/0`.
   fileprivate static func partitionName(_ text: String) -> String? {
     guard let dash = text.lastIndex(of: "-") else { return nil }
     return "\(text[..<dash])/\(text[text.index(after: dash)...])"

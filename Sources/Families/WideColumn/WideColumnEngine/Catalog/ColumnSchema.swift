@@ -10,7 +10,7 @@ struct ColumnSchema: Equatable, Sendable {
   var name: String
   var type: CQLType
   var kind: Kind
-  /// What stands for the column in stored keys: never used for another column of the table.
+  /// Identifies the column in stored keys. It is never reused for another column of the table.
   var id: UInt16
 
   var isPrimaryKey: Bool { isPartition || isClustering }
@@ -23,14 +23,14 @@ struct ColumnSchema: Equatable, Sendable {
 
   var isDescending: Bool { kind == .clustering(isDescending: true) }
 
-  /// What values for the column are made for.
+  /// The column as an assignment target, for type checking values.
   var receiver: Receiver { Receiver(name: name, type: type) }
 }
 
-/// A column that is gone, so that what was written to it is not taken for a later column's.
+/// A dropped column, recorded so that its old cells are not attributed to a column added later.
 struct DroppedColumn: Equatable, Sendable {
   var column: ColumnSchema
-  /// Cells with this timestamp or a lower one are not seen, in microseconds.
+  /// The drop time in microseconds. Cells with this timestamp or an older one are hidden.
   var timestamp: Int64
 }
 
@@ -38,9 +38,9 @@ struct DroppedColumn: Equatable, Sendable {
 struct IndexSchema: Equatable, Sendable {
   var name: String
   var columnName: String
-  /// What of the column's value is looked for.
+  /// The part of the column's value that is indexed.
   var target: IndexDefinition.Target.Kind
-  /// Stands for the index in stored keys.
+  /// Identifies the index in stored keys.
   var id: UInt16
   /// Nil for a legacy secondary index.
   var storageAttached: StorageAttachedIndex?
@@ -48,7 +48,7 @@ struct IndexSchema: Equatable, Sendable {
   /// Set for a type with equivalent encodings, except in data of formats 1 to 3.
   var hasOrderedTerms = false
 
-  /// The target as `system_schema.indexes` and DESCRIBE write it: `v`, `keys(m)`.
+  /// The target as shown by `system_schema.indexes` and DESCRIBE: `v`, `keys(m)`.
   var targetText: String {
     let name = CQLType.quotedIfNeeded(columnName)
     return target == .simple ? name : "\(target.rawValue)(\(name))"

@@ -10,7 +10,7 @@ struct CompactionReader {
 
   private static let package = "org.apache.cassandra.db.compaction."
 
-  /// Options of every strategy.
+  /// Options that all strategies accept.
   private static let common = [
     "enabled", "log_all", "max_threshold", "min_threshold", "only_purge_repaired_tombstones",
     "provide_overlapping_tombstones", "tombstone_compaction_interval", "tombstone_threshold",
@@ -19,7 +19,7 @@ struct CompactionReader {
 
   private static let sizeTiered = ["bucket_high", "bucket_low", "min_sstable_size"]
 
-  /// The strategies with the options that are their own.
+  /// The strategy-specific options, by strategy name.
   private static let strategies: [String: [String]] = [
     "SizeTieredCompactionStrategy": [],
     "LeveledCompactionStrategy": ["fanout_size", "single_sstable_uplevel", "sstable_size_in_mb"],
@@ -206,7 +206,7 @@ struct CompactionReader {
     }
   }
 
-  /// Sets the thresholds that were not given.
+  /// Validates `min_threshold` and `max_threshold`, and fills in their defaults.
   private mutating func checkThresholds() throws(EngineError) {
     var bounds: [Int] = []
     for (name, usual) in [("min_threshold", "4"), ("max_threshold", "32")] {

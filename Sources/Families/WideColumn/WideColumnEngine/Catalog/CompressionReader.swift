@@ -1,7 +1,7 @@
 import DataFormats
 import EngineAPI
 
-/// Reads `compression = {…}`. It is kept and shown; tables are not compressed.
+/// Reads `compression = {…}`. The option is stored and displayed, but tables are not compressed.
 ///
 /// **Source:** Cassandra 4.0, `CompressionParams`.
 struct CompressionReader {
@@ -9,7 +9,7 @@ struct CompressionReader {
 
   private static let package = "org.apache.cassandra.io.compress."
 
-  /// The compressors with the options that are their own.
+  /// The compressor-specific options, by compressor name.
   private static let compressors: [String: [String]] = [
     "DeflateCompressor": [], "NoopCompressor": [], "SnappyCompressor": [],
     "LZ4Compressor": ["lz4_compressor_type", "lz4_high_compressor_level"],
@@ -70,7 +70,7 @@ struct CompressionReader {
     }
   }
 
-  /// The compressor, also under the option's name of before Cassandra 3.
+  /// The compressor class, from `class` or the pre-3.0 option `sstable_compression`.
   private mutating func className() throws(EngineError) -> String? {
     let old = take("sstable_compression")
     guard let name = take("class") else { return old }

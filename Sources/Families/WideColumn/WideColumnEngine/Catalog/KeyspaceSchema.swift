@@ -1,24 +1,24 @@
-/// A keyspace: tables, views and types under one rule of replication.
+/// A keyspace: tables, views and types that share one replication strategy.
 struct KeyspaceSchema: Equatable, Sendable {
   var name: String
   var replication: Replication
   var hasDurableWrites = true
-  /// By name. Materialized views are among them.
+  /// Tables and materialized views, keyed by name.
   var tables: [String: TableSchema] = [:]
-  /// By name.
+  /// User-defined types, keyed by name.
   var types: [String: UserType] = [:]
-  /// In the order in which they were made: a type comes after those it is made of.
+  /// Type names in creation order, so each type follows the types that it depends on.
   var typeOrder: [String] = []
 
-  /// By name: those that are no view.
+  /// The tables, excluding materialized views, sorted by name.
   var sortedTables: [TableSchema] { sorted { !$0.isView } }
 
-  /// By name.
+  /// The materialized views, sorted by name.
   var sortedViews: [TableSchema] { sorted(where: \.isView) }
 
   func views(of base: String) -> [TableSchema] { sorted { $0.view?.baseName == base } }
 
-  /// Whether two keyspaces differ in their tables at most.
+  /// Whether two keyspaces are equal except for their tables.
   func hasSameHead(as other: KeyspaceSchema) -> Bool {
     name == other.name && replication == other.replication
       && hasDurableWrites == other.hasDurableWrites && types == other.types
@@ -31,27 +31,26 @@ struct KeyspaceSchema: Equatable, Sendable {
   }
 }
 
-/// How many copies of a row there are, and where.
+/// A keyspace's replication strategy and its options.
 struct Replication: Equatable, Sendable {
-  /// `SimpleStrategy`, without its package.
+  /// The strategy's class name without the Java package, such as `SimpleStrategy`.
   var strategy: String
-  /// By name.
+  /// The strategy's options, sorted by name.
   var options: [Property.Entry]
 
   static let package = "org.apache.cassandra.locator."
 
-  /// As DESCRIBE writes it.
+  /// The replication map as a CQL literal, as DESCRIBE prints it.
   var literal: String {
     let entries = [Property.Entry(key: "class", value: strategy)] + options
     return "{" + entries.map { "'\($0.key)': '\($0.value)'" }.joined(separator: ", ") + "}"
   }
 }
 
-/// All that has been created. A value: a change is made on a copy, which takes the old one's place
-/// when it is in the store.
+/// The schema of all keyspaces. It is a value type: a change is made to a copy, which replaces the
+/// original once it has been persisted.
 struct Catalog: Equatable, Sendable {
   var keyspaces: [String: KeyspaceSchema] = [:]
-  /// The id of the next table.
   var nextTableID: UInt32 = 1
 
   func table(_ keyspace: String, _ name: String) -> TableSchema? {
@@ -71,7 +70,7 @@ struct Catalog: Equatable, Sendable {
     keyspaces[keyspace]?.types[name]
   }
 
-  /// By name.
+  /// The keyspaces, sorted by name.
   var sortedKeyspaces: [KeyspaceSchema] {
     keyspaces.values.sorted { $0.name.utf8.lexicographicallyPrecedes($1.name.utf8) }
   }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What stands behind WITH, each value read as the type that its option has.
+/// The properties of a WITH clause, with typed accessors for their values.
 ///
 /// **Source:** Cassandra 4.0, `PropertyDefinitions`.
 struct PropertyValues {

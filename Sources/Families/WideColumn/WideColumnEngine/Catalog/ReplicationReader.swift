@@ -2,8 +2,8 @@ import EngineAPI
 
 /// Reads `WITH replication = {…} AND durable_writes = …`.
 ///
-/// **Source:** Cassandra 4.0, `AbstractReplicationStrategy` and its kin: what is refused, and in
-/// which words.
+/// **Source:** Cassandra 4.0, `AbstractReplicationStrategy` and its subclasses, for the validation
+/// rules and error messages.
 enum ReplicationReader {
   /// The data center of a standalone engine.
   static let dataCenter = "datacenter1"

@@ -3,7 +3,7 @@ import EngineAPI
 
 /// When a read is sent to another replica too: `99p`, `50ms`, `MIN(99p,50ms)`.
 ///
-/// **Source:** Cassandra 4.0, `SpeculativeRetryPolicy` and its kin.
+/// **Source:** Cassandra 4.0, `SpeculativeRetryPolicy` and its implementations.
 enum RetryPolicy {
   static func normalForm(of text: String) throws(EngineError) -> String {
     switch text.uppercased() {
@@ -35,7 +35,7 @@ enum RetryPolicy {
     .configuration("Invalid value \(text) for option 'speculative_retry'")
   }
 
-  /// A percentile or a time; nil if it is neither.
+  /// Normalizes a percentile or a fixed delay; nil if the text is neither.
   private static func simple(_ text: String) throws(EngineError) -> String? {
     let digits = text.prefix { $0 == "." || $0.isASCII && $0.isNumber }
     guard !digits.isEmpty else { return nil }

@@ -1,13 +1,13 @@
-/// The options of a table, as `WITH` sets them.
+/// The table options that a `WITH` clause sets.
 struct TableProperties: Equatable, Sendable {
   var defaultTimeToLiveSeconds: Int32 = 0
   var graceSeconds: Int32 = 864_000
   var comment = ""
-  /// Options with the text after `=`. They are kept and shown; `compaction` and
-  /// `bloom_filter_fp_chance` also change how files are written.
+  /// The remaining options, each with its value as CQL text. They are stored and displayed;
+  /// `compaction` and `bloom_filter_fp_chance` also affect how SSTables are written.
   var others: [Property.Entry] = Self.defaults
 
-  /// What DESCRIBE shows of a table that nothing was said of, by name.
+  /// The default options that DESCRIBE shows for a new table, sorted by name.
   static let defaults: [Property.Entry] = [
     .init(key: "additional_write_policy", value: "'99p'"),
     .init(key: "bloom_filter_fp_chance", value: "0.01"),
@@ -35,8 +35,8 @@ struct TableProperties: Equatable, Sendable {
 
   private static let compactStorage = "compact storage"
 
-  /// The table was made `WITH COMPACT STORAGE`: it is shown so, and its columns are fixed. It is
-  /// stored as any other.
+  /// Whether the table was created `WITH COMPACT STORAGE`. DESCRIBE shows this and the columns
+  /// cannot change, but the storage format is the same as for other tables.
   var isCompact: Bool {
     get { others.contains { $0.key == Self.compactStorage } }
     set {
@@ -57,7 +57,7 @@ struct TableProperties: Equatable, Sendable {
     }
   }
 
-  /// All options in the order of their names, with the text after `=`.
+  /// All options sorted by name, each with its value as CQL text.
   var sorted: [Property.Entry] {
     var entries = others.filter {
       $0.key != Self.compactStorage && ($0.key != "cdc" || $0.value != "false")

@@ -1,12 +1,12 @@
 import DataFormats
 import EngineAPI
 
-/// Reads what stands behind WITH for a table or a view.
+/// Reads the WITH clause of a table or a materialized view.
 ///
-/// **Source:** Cassandra 4.0, `TableAttributes` and `TableParams`: what is refused, in which words,
-/// and in which form values are kept.
+/// **Source:** Cassandra 4.0, `TableAttributes` and `TableParams`, for the validation rules, the
+/// error messages and the normalized form of values.
 enum TablePropertyReader {
-  /// Takes `ID = …` out of the options: what DESCRIBE … WITH INTERNALS and backups write.
+  /// Removes and returns the `ID = …` option, which DESCRIBE … WITH INTERNALS and backups emit.
   static func takeID(from options: inout TableOptions) throws(EngineError) -> [UInt8]? {
     guard let index = options.properties.firstIndex(where: { $0.name.text == "id" }) else {
       return nil
@@ -19,13 +19,14 @@ enum TablePropertyReader {
     return id
   }
 
-  /// - Parameter isNew: the table is being created; otherwise its other options stay.
+  /// - Parameter isNew: whether the table is being created. Otherwise, unspecified options keep
+  ///   their values.
   static func apply(
     _ options: TableOptions, to properties: inout TableProperties, isNew: Bool
   ) throws(EngineError) {
     try checkNames(options.properties)
     let values = PropertyValues(properties: options.properties)
-    // Options are checked as those of a new table first, also when an old one's are altered.
+    // Validate the options against the defaults of a new table first, even for ALTER TABLE.
     var fresh = TableProperties()
     try set(values, in: &fresh)
     if try values.double("bloom_filter_fp_chance") == nil,
@@ -216,6 +217,6 @@ enum TablePropertyReader {
 }
 
 extension TableProperties {
-  /// An option that is a number and was checked to be one.
+  /// The value of an option that has already been validated as an integer.
   fileprivate func number(_ name: String) -> Int32 { self[name].flatMap { Int32($0) } ?? 0 }
 }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Makes columns of what CREATE TABLE says.
+/// Builds and validates the columns of a CREATE TABLE statement.
 struct TableReader {
   private let definition: TableDefinition
   private let schema: KeyspaceSchema
@@ -14,7 +14,7 @@ struct TableReader {
     name = definition.name.name
   }
 
-  /// Columns are told apart by two bytes in stored keys.
+  /// Stored keys identify a column by a two-byte ID, which limits the number of columns.
   static func tooManyColumns(_ table: String) -> EngineError {
     .invalidRequest("Table '\(table)' would have, or have had, more than \(UInt16.max) columns")
   }
@@ -147,8 +147,8 @@ struct TableReader {
     }
   }
 
-  /// The clustering columns that are in descending order. Those that the directive does not come to
-  /// are ascending.
+  /// The names of the descending clustering columns. Columns that CLUSTERING ORDER omits are
+  /// ascending.
   private func orders(_ key: PrimaryKeyDefinition) throws(EngineError) -> [String] {
     let orders = definition.options.clusteringOrder
     let named = orders.map(\.column.text)

@@ -1,14 +1,14 @@
-/// A table, or a materialized view, as statements see it.
+/// The schema of a table or a materialized view.
 ///
-/// A column's *slot* is its place in ``columns``: partition key, clustering key, static columns,
-/// other columns, the last two by name. It is the order of `SELECT *`.
+/// A column's *slot* is its index in ``columns``: partition key, clustering key, static columns and
+/// regular columns, with the last two groups sorted by name. This is the order of `SELECT *`.
 ///
 /// Invariants:
-/// 1. Column ids are unique among ``columns`` and ``dropped``, except that a column that is added
-///    again under its old name and type has its old id.
-/// 2. A table has either no counters or nothing but counters beside its key.
+/// 1. Column IDs are unique among ``columns`` and ``dropped``, except that a column that is
+///    re-added with the same name and type gets its old ID.
+/// 2. Either all non-key columns are counters, or none is.
 struct TableSchema: Equatable, Sendable {
-  /// The names of the files of its tree begin with it.
+  /// The table ID, which prefixes the file names of the table's LSM tree.
   var id: UInt32
   var keyspace: String
   var name: String
@@ -18,12 +18,12 @@ struct TableSchema: Equatable, Sendable {
   private(set) var staticCount = 0
   var properties = TableProperties()
   var indexes: [IndexSchema] = []
-  /// Ids of indexes are not used again.
+  /// Index IDs are never reused.
   var nextIndexID: UInt16 = 1
   var dropped: [DroppedColumn] = []
-  /// Set for a materialized view.
+  /// The view definition; nil unless this is a materialized view.
   var view: ViewSchema?
-  /// The uuid that drivers know it by.
+  /// The table UUID that drivers see.
   var uuid: [UInt8]
   private var slotsByName: [String: Int] = [:]
   private var slotsByID: [Int] = []
@@ -38,7 +38,7 @@ struct TableSchema: Equatable, Sendable {
     setColumns(columns)
   }
 
-  /// Puts columns in the place of those there are. Key columns come in the order of the key.
+  /// Replaces all columns. Key columns must be given in key order.
   mutating func setColumns(_ new: [ColumnSchema]) {
     let keys = new.filter(\.isPartition) + new.filter(\.isClustering)
     let statics = new.filter(\.isStatic).sorted(by: Self.precedes)
@@ -61,10 +61,10 @@ struct TableSchema: Equatable, Sendable {
     a.name.utf8.lexicographicallyPrecedes(b.name.utf8)
   }
 
-  /// `ks.name`
+  /// The name in the form `keyspace.table`.
   var qualifiedName: String { "\(keyspace).\(name)" }
 
-  /// Slots of the columns that are not part of the key.
+  /// The slot of the first column that is not part of the primary key.
   var firstValueSlot: Int { partitionCount + clusteringCount }
 
   var partitionColumns: ArraySlice<ColumnSchema> { columns[..<partitionCount] }
@@ -87,23 +87,24 @@ struct TableSchema: Equatable, Sendable {
     Int(id) < slotsByID.count && slotsByID[Int(id)] >= 0 ? slotsByID[Int(id)] : nil
   }
 
-  /// Cells of the column that are this old or older are not seen, in microseconds.
+  /// When the column was dropped, in microseconds. Cells with this timestamp or an older one are
+  /// hidden.
   func droppedTimestamp(ofID id: UInt16) -> Int64? {
     Int(id) < droppedTimestamps.count ? droppedTimestamps[Int(id)] : nil
   }
 
-  /// An id that no column has or had; nil if there is none left. 0 is the row's marker.
+  /// A column ID that has never been used; nil if the IDs are exhausted. ID 0 is the row marker.
   var nextColumnID: UInt16? {
     let last = (columns.map(\.id) + dropped.map(\.column.id)).reduce(0, max)
     return last < .max ? last + 1 : nil
   }
 }
 
-/// What makes a table a materialized view.
+/// The definition of a materialized view.
 struct ViewSchema: Equatable, Sendable {
   var baseName: String
-  /// Every column of the base is selected, those added later too.
+  /// Whether the view selects every column of the base table, including columns added later.
   var includesAllColumns: Bool
-  /// The WHERE clause as it was typed.
+  /// The original text of the WHERE clause.
   var whereClause: String
 }

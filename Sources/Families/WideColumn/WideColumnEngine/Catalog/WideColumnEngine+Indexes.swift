@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// CREATE INDEX. The entries are made first, and the index when they are all there: if that fails
-/// or is cancelled, entries are left that nothing looks for.
+/// CREATE INDEX. All entries are written before the index is added to the schema, so a failed or
+/// canceled build leaves only unreferenced entries.
 ///
-/// **Source:** Cassandra 4.0, `CreateIndexStatement`: what is refused, and in which words.
+/// **Source:** Cassandra 4.0, `CreateIndexStatement`, for the validation rules and error messages.
 extension WideColumnEngine {
   func createIndex(
     _ definition: IndexDefinition, _ context: StatementContext
@@ -16,7 +16,7 @@ extension WideColumnEngine {
     try put(indexed)
   }
 
-  /// The index that is to be created, and its table; nil if it may be there already, and is.
+  /// The index to create and its table; nil if the index exists and IF NOT EXISTS was given.
   private func newIndex(
     _ definition: IndexDefinition, _ context: StatementContext
   ) throws(EngineError) -> (IndexSchema, TableSchema)? {
@@ -205,7 +205,7 @@ extension WideColumnEngine {
     }
   }
 
-  /// Indexes the rows that the table already has, except values that a write would be refused for.
+  /// Indexes the table's existing rows, skipping values that the index would reject in a write.
   func buildIndex(_ index: IndexSchema, of table: TableSchema) throws(EngineError) {
     var only = table
     only.indexes = [index]
@@ -231,7 +231,7 @@ extension WideColumnEngine {
     if !mutation.isEmpty { try write(mutation) }
   }
 
-  /// Entries of about so much are written together when an index or a view is built.
+  /// The approximate size of each write batch while an index or a view is being built.
   static let buildBatchSizeBytes = 64 << 10
 
   func removeEntries(of index: IndexSchema, in table: TableSchema) throws(EngineError) {

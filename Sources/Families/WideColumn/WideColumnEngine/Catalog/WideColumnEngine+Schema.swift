@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// Statements that create, alter and drop.
+/// CREATE, ALTER and DROP statements.
 extension WideColumnEngine {
   func changeSchema(
     _ statement: Statement, _ context: StatementContext
@@ -26,7 +26,7 @@ extension WideColumnEngine {
     }
   }
 
-  /// The keyspace of a statement's name, which must be there.
+  /// Resolves the keyspace of a qualified name, and throws if it does not exist.
   func keyspace(
     of name: QualifiedName, _ context: StatementContext
   ) throws(EngineError) -> KeyspaceSchema {
@@ -58,7 +58,7 @@ extension WideColumnEngine {
     }
   }
 
-  /// Puts a changed keyspace in the place of the old one.
+  /// Replaces a keyspace in the catalog.
   func replace(_ keyspace: KeyspaceSchema) throws(EngineError) {
     var changed = catalog
     changed.keyspaces[keyspace.name] = keyspace
@@ -133,7 +133,7 @@ extension WideColumnEngine {
     }
   }
 
-  /// Functions are disabled, so no aggregate finds the function that it is made of.
+  /// User-defined functions are disabled, so an aggregate can never resolve its state function.
   private func refuse(
     _ definition: FunctionDefinition, _ context: StatementContext
   ) throws(EngineError) {
@@ -153,7 +153,7 @@ extension WideColumnEngine {
       at: aggregate.stateFunction.span)
   }
 
-  /// Triggers are Java classes, so there never is one.
+  /// Rejects a trigger statement. Triggers are Java classes, so none can exist.
   private func refuse(
     _ trigger: TriggerStatement, _ context: StatementContext
   ) throws(EngineError) {
@@ -240,7 +240,7 @@ extension WideColumnEngine {
     for index in gone { try removeEntries(of: index, in: table) }
   }
 
-  /// Forgets all rows of a table, and of the views of it.
+  /// Removes all rows from a table and its materialized views.
   private func truncate(
     _ name: QualifiedName, _ context: StatementContext
   ) throws(EngineError) {

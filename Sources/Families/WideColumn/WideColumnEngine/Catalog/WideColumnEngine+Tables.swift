@@ -3,8 +3,8 @@ import Storage
 
 /// CREATE TABLE and ALTER TABLE.
 ///
-/// **Source:** Cassandra 4.0, `CreateTableStatement` and `AlterTableStatement`: what is refused,
-/// and in which words.
+/// **Source:** Cassandra 4.0, `CreateTableStatement` and `AlterTableStatement`, for the validation
+/// rules and error messages.
 extension WideColumnEngine {
   func createTable(
     _ definition: TableDefinition, _ context: StatementContext
@@ -14,7 +14,7 @@ extension WideColumnEngine {
     try put(table)
   }
 
-  /// The table that is to be created; nil if it may be there already, and is.
+  /// The table to create; nil if it exists and IF NOT EXISTS was given.
   private func newTable(
     _ definition: TableDefinition, _ context: StatementContext
   ) throws(EngineError) -> TableSchema? {
@@ -105,12 +105,12 @@ extension WideColumnEngine {
             + " cause undelivered updates to expire before being replayed.")
       }
     case .dropCompactStorage:
-      // What Cassandra's configuration says if nobody changes it.
+      // Cassandra disables this by default.
       throw .invalidRequest("DROP COMPACT STORAGE is disabled. Enable in cassandra.yaml to use.")
     }
     if isTolerant, schema.tables[table.name] == table { return }
     schema.tables[table.name] = table
-    // Without views nothing but this table has changed.
+    // If the table has no views, only its own schema has changed.
     if views(of: table).isEmpty { try put(table) } else { try replace(schema) }
     try storing { () throws(StorageError) in try store.reconfigure(table) }
   }
@@ -184,7 +184,7 @@ extension WideColumnEngine {
       "\(table.qualifiedName): Cannot have a \(column) column (\"\(new.name)\") in a \(kind) table")
   }
 
-  /// A view of all columns gets those that are added later.
+  /// Adds new base table columns to the views that select `*`.
   private func addToViews(
     _ columns: [TableDefinition.Column], of base: TableSchema, _ schema: inout KeyspaceSchema
   ) throws(EngineError) {
@@ -274,9 +274,9 @@ extension WideColumnEngine {
 }
 
 extension CQLType {
-  /// Whether the stored values of another type are values of this one.
+  /// Whether stored values of the type `old` are valid values of this type.
   ///
-  /// **Source:** Cassandra 4.0, `isValueCompatibleWith` of its types.
+  /// **Source:** Cassandra 4.0, `AbstractType.isValueCompatibleWith`.
   fileprivate func canRead(valuesOf old: CQLType) -> Bool {
     switch (self, old) {
     case (.blob, _): !old.isMultiCell && old != .counter
@@ -299,7 +299,7 @@ extension TableSchema {
     setColumns(columns)
   }
 
-  /// Puts a changed user type in the place of the old one wherever it is used.
+  /// Updates every column type that refers to an altered user type.
   mutating func replace(_ type: UserType) {
     var columns = columns
     for index in columns.indices {

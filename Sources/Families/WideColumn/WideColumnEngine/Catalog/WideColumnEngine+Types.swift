@@ -2,8 +2,8 @@ import EngineAPI
 
 /// CREATE, ALTER and DROP TYPE.
 ///
-/// **Source:** Cassandra 4.0, `CreateTypeStatement` and its kin: what is refused, and in which
-/// words.
+/// **Source:** Cassandra 4.0, `CreateTypeStatement` and related classes, for the validation rules
+/// and error messages.
 extension WideColumnEngine {
   func createType(
     _ definition: UserTypeDefinition, _ context: StatementContext
@@ -75,7 +75,8 @@ extension WideColumnEngine {
         throw .invalidRequest(
           "\(addition) as it would create a circular reference", at: definition.name.span)
       }
-      // Keys written before would be other keys than those written after.
+      // Altering a type used in a partition key would change the key's encoding, so old and new
+      // keys would not match.
       let tables = (schema.sortedTables + schema.sortedViews).filter { table in
         table.partitionColumns.contains { $0.type.contains(userType: schema.name, name) }
       }
@@ -147,7 +148,7 @@ extension WideColumnEngine {
 }
 
 extension KeyspaceSchema {
-  /// Puts a changed type in the place of the old one, in other types and in tables too.
+  /// Replaces an altered user type, including its uses in other types and in tables.
   mutating func replace(_ type: UserType) {
     types[type.name] = type
     for name in typeOrder where name != type.name {
@@ -162,7 +163,7 @@ extension KeyspaceSchema {
 }
 
 extension CQLType {
-  /// The same type with a changed user type in the place of the old one.
+  /// Returns this type with every use of an altered user type updated.
   func replacing(_ new: UserType) -> CQLType {
     switch self {
     case .list(let element, let isFrozen): return .list(element.replacing(new), isFrozen: isFrozen)

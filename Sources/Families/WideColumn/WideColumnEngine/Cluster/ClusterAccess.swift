@@ -4,7 +4,7 @@ import Storage
 
 /// The cluster as a statement sees it: in `nodetool`, `system.local` and `system.peers`.
 package protocol ClusterAccess {
-  /// The coordinator.
+  /// The node that coordinates the statement.
   var localNode: ClusterNode { get }
   /// The other nodes that own tokens.
   var peers: [ClusterNode] { get }
@@ -15,7 +15,7 @@ package protocol ClusterAccess {
   var defaultLevels: String? { get }
   /// Records a change of this node's storage, for `\undo`.
   func noteChange()
-  /// Tells the drivers of the other nodes about a schema change.
+  /// Notifies the drivers of the other nodes of a schema change.
   func announce(schemaChange text: String)
   /// Runs a command that involves other nodes or the ring.
   /// - Parameter tables: the ids of the tables that it applies to.
@@ -77,9 +77,9 @@ package struct ClusterNode {
 extension StorageNode {
   package struct Keyspace {
     package var name: String
-    /// `SimpleStrategy`, without its package.
+    /// The strategy's class name without the Java package, such as `SimpleStrategy`.
     package var strategy: String
-    /// By option name: `replication_factor`, or a data center.
+    /// Replication factors, keyed by `replication_factor` or a data center name.
     package var factors: [String: Int]
   }
 

@@ -13,10 +13,10 @@ package protocol Coordinator: AnyObject {
     table: UInt32, partition: [UInt8],
     evaluate: @escaping (Int64) throws(EngineError) -> ConditionalResult
   ) throws(EngineError) -> ConditionalResult
-  /// Runs a schema change on this node, and then brings it to the others.
+  /// Runs a schema change on this node, and then propagates it to the others.
   func changeSchema(isTruncation: Bool, _ change: () throws(EngineError) -> Void)
     throws(EngineError)
-  /// What the nodes have done for the statement so far.
+  /// The trace events that the nodes have recorded for the statement so far.
   var traceSteps: [String] { get }
 }
 
@@ -33,7 +33,7 @@ package struct CellRead {
   package var scope: Scope
   /// In ascending order, without overlaps.
   package var ranges: [KeyRange]
-  /// How many rows the statement wants at most.
+  /// The maximum number of rows that the statement needs.
   package var rowLimit = Int.max
 }
 

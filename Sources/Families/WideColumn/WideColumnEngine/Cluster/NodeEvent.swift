@@ -25,7 +25,7 @@ extension StorageNode {
     core.push(.array([.text(event.type), .bulk(body)]))
   }
 
-  /// Tells the drivers that have registered about a schema change on another node.
+  /// Notifies the registered drivers of a schema change on another node.
   package func announce(schemaChange text: String) { core.push(.text(text)) }
 }
 

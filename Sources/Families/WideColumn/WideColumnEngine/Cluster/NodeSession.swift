@@ -2,7 +2,7 @@ import EngineAPI
 
 /// A client's session on one node of a cluster.
 package final class NodeSession {
-  /// What a client takes along when another node becomes its coordinator.
+  /// The session state that is preserved when a client switches to another coordinator.
   package struct Settings: Equatable, Sendable {
     package var keyspace: String?
     /// Nil until the client chooses a level.
@@ -48,7 +48,7 @@ package final class NodeSession {
     }
   }
 
-  /// Shows the cluster to statements, until it is set to nil.
+  /// Exposes the cluster to statements until it is set to nil.
   package func setCluster(_ cluster: (any ClusterAccess)?) { node.core.cluster = cluster }
 
   /// Makes the node's engine read and write through a coordinator, until it is set to nil.

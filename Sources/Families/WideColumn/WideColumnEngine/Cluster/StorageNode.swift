@@ -8,9 +8,9 @@ package final class StorageNode {
     package var id: UInt32
     package var keyspace: String
     package var name: String
-    /// `SimpleStrategy`, without its package.
+    /// The strategy's class name without the Java package, such as `SimpleStrategy`.
     package var strategy: String
-    /// By option name: `replication_factor`, or a data center.
+    /// Replication factors, keyed by `replication_factor` or a data center name.
     package var factors: [String: Int]
     package var graceSeconds: Int32
     package var repairsOnRead: Bool

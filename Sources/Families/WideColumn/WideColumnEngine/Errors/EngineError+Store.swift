@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension EngineError {
-  /// What lies in a table's tree is no key of the table.
+  /// A key in the table's LSM tree does not match the table's schema.
   static func damagedKey(of table: TableSchema) -> EngineError {
     EngineError(
       "ServerError", .corruption,
@@ -10,7 +10,7 @@ extension EngineError {
 }
 
 extension EngineError {
-  /// A table of the schema has no tree: it was dropped while it was read.
+  /// The table has no LSM tree because it was dropped during the read.
   static func missingTree(_ id: UInt32) -> EngineError {
     EngineError("ServerError", .reference, "table \(id) was dropped while it was being read")
   }

@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension EngineError {
-  /// A statement that is CQL but has no meaning in one process without users.
+  /// A valid CQL statement that does not apply to a single process without user accounts.
   static func unsupportedStatement(_ what: String, at span: SourceSpan) -> EngineError {
     EngineError(
       "InvalidRequestException", .unsupported, "\(what) is not supported here", at: span)

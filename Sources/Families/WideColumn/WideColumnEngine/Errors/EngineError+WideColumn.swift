@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What statements are refused for, in Cassandra's words.
+/// Request validation errors, with Cassandra's messages.
 extension EngineError {
   static func undefinedColumn(_ name: Identifier, in table: TableSchema) -> EngineError {
     return .invalidRequest(
@@ -8,7 +8,7 @@ extension EngineError {
       hint: NearestName.hint(name.text, among: table.columns.map(\.name)))
   }
 
-  /// A marker has no value, or a value no marker.
+  /// The number of bound values does not match the number of bind markers.
   static func missingValue() -> EngineError {
     .invalidRequest(
       "Invalid amount of bind variables", hint: "Send one value for each bind marker.")
@@ -18,7 +18,7 @@ extension EngineError {
     EngineError("ProtocolException", .usage, "Invalid value for the paging state")
   }
 
-  /// A query would read rows only to leave them out.
+  /// The query would have to filter rows, but does not say ALLOW FILTERING.
   static func needsAllowFiltering(
     missingKey: [String], column: String?, isStorageAttached: Bool, of table: TableSchema
   ) -> EngineError {
@@ -47,7 +47,7 @@ extension EngineError {
     return .invalidRequest("Slice restrictions are not supported on \(what)")
   }
 
-  /// A component of a key, or a partition's whole key, does not fit its length field.
+  /// A key component, or the whole partition key, is too long for its 16-bit length field.
   static func keyTooLong(_ size: Int) -> EngineError {
     .invalidRequest("Key length of \(size) is longer than maximum of \(UInt16.max)")
   }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What an aggregate has seen so far. Null values are not seen, but for `count(*)`.
+/// The running state of an aggregate function. Nulls are ignored, except by `count(*)`.
 enum Accumulator {
   case count(Int64, ofRows: Bool)
   case extreme([UInt8]?, CQLType, isMaximum: Bool)
@@ -21,7 +21,7 @@ enum Accumulator {
     }
   }
 
-  /// Takes in the value of one more row.
+  /// Accumulates one row's value.
   mutating func add(_ value: [UInt8]?) throws(EngineError) {
     if case .count(let count, true) = self {
       self = .count(count + 1, ofRows: true)
@@ -64,10 +64,10 @@ enum Accumulator {
     }
   }
 
-  /// A sum without loss: integers exactly, floating-point numbers with Kahan's correction.
+  /// A running sum: exact for integers, and with Kahan compensation for floating-point numbers.
   enum Sum {
     case integer(Int64)
-    /// Where a word is too small.
+    /// An integer sum that needs more than 64 bits.
     case varint(BigDecimal)
     case floatingPoint(KahanSum)
     case decimal(BigDecimal)
@@ -112,7 +112,7 @@ enum Accumulator {
       }
     }
 
-    /// Decimals have ``Accumulator/runningAverage(_:count:)`` instead.
+    /// Decimal averages use ``Accumulator/runningAverage(_:count:)`` instead.
     func average(over count: Int64, as type: CQLType) -> [UInt8]? {
       if count == 0 { return Numeric.integer(0).bytes(as: type) }
       switch self {

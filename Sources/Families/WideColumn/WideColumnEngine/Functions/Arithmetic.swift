@@ -1,7 +1,7 @@
 import DateTime
 import EngineAPI
 
-/// The operators on numbers, timestamps and dates.
+/// Arithmetic operators on numbers, timestamps and dates.
 enum Arithmetic {
   /// The type of `left sign right`; nil if there is no such operation.
   static func resultType(
@@ -13,7 +13,7 @@ enum Arithmetic {
     return CQLType.promoted(left, right)
   }
 
-  /// Carries out an operation that has a type. Null and empty values give null.
+  /// Evaluates an operation that has passed type checking. A null or empty operand yields null.
   /// - Throws: `OperationExecutionException` (`the operation 'int / int' failed: / by zero`).
   static func value(
     _ sign: ArithmeticOperator, _ left: [UInt8]?, _ leftType: CQLType, _ right: [UInt8]?,
@@ -36,7 +36,7 @@ enum Arithmetic {
       "the operation '\(leftType.name) \(sign.rawValue) \(rightType.name)' failed: \(complaint)")
   }
 
-  /// The value with its sign changed.
+  /// Implements unary minus.
   static func negated(_ value: [UInt8]?, _ type: CQLType) -> [UInt8]? {
     guard let value, let number = Numeric(value, of: type) else { return nil }
     switch number {
@@ -135,14 +135,14 @@ enum Arithmetic {
     return result
   }
 
-  /// Cassandra's choice: at least 32 significant digits, at least the scales of both sides, at most
-  /// 1,000.
+  /// The scale of a decimal quotient, as in Cassandra: enough for 32 significant digits, at least
+  /// 32 and at least the scale of each operand, but at most 1,000.
   private static func quotientScale(_ a: BigDecimal, _ b: BigDecimal) -> Int {
     let firstDigit = (a.precision - a.displayScale) - (b.precision - b.displayScale)
     return min(max(32 - firstDigit, a.displayScale, b.displayScale, 32), 1000)
   }
 
-  /// A timestamp or a date, so much later or earlier by the calendar of UTC.
+  /// Adds a duration to a timestamp or date, or subtracts it, using the UTC calendar.
   private static func moved(
     _ value: [UInt8], _ type: CQLType, by duration: [UInt8], isBackwards: Bool
   ) throws(Failure) -> [UInt8]? {

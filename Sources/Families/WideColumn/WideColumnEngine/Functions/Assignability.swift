@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// How well something fits a place: Cassandra prefers functions whose arguments fit exactly.
+/// How well a value matches an expected type. Overload resolution prefers exact matches, as in
+/// Cassandra.
 enum Assignability: Int, Comparable, Sendable {
   case none, weak, exact
 
@@ -8,13 +9,13 @@ enum Assignability: Int, Comparable, Sendable {
 }
 
 extension CQLType {
-  /// How well values of another type fit a place of this one.
+  /// How well values of another type can be assigned to this type.
   func assignability(of other: CQLType) -> Assignability {
     if frozen == other.frozen { return .exact }
     return acceptsValues(of: other) ? .weak : .none
   }
 
-  /// Whether the bytes of another type's values are values of this one.
+  /// Whether serialized values of another type are valid values of this type.
   private func acceptsValues(of other: CQLType) -> Bool {
     switch (self, other) {
     case (.blob, .counter): false
@@ -34,7 +35,8 @@ extension CQLType {
 }
 
 extension Constant {
-  /// The type that a constant has where its place does not say: the smallest number that holds it.
+  /// The type of a constant when no type is expected. A number gets the narrowest type that holds
+  /// it.
   var preferredType: CQLType {
     switch kind {
     case .string: text.utf8.allSatisfy { $0 < 0x80 } ? .ascii : .text

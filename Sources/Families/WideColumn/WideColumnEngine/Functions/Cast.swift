@@ -1,7 +1,7 @@
 import DateTime
 import EngineAPI
 
-/// `CAST(… AS …)`: which types can become which, and how.
+/// The conversions that `CAST(… AS …)` supports.
 enum Cast {
   /// Whether values of one type can be cast to another.
   static func isPossible(from source: CQLType, to target: CQLType) -> Bool {
@@ -20,7 +20,7 @@ enum Cast {
     }
   }
 
-  /// Casts a value; null and empty values give null.
+  /// Casts a value. A null or empty value is returned unchanged.
   static func value(
     _ value: [UInt8]?, from source: CQLType, to target: CQLType
   ) throws(EngineError) -> [UInt8]? {
@@ -50,7 +50,7 @@ enum Cast {
   }
 }
 
-/// What timestamps, dates and timeuuids have in common: a time in milliseconds since 1970.
+/// Converts timestamps, dates and timeuuids through milliseconds since 1970.
 enum Instant {
   static func milliseconds(of value: [UInt8], _ type: CQLType) -> Int64? {
     switch type {
@@ -64,7 +64,7 @@ enum Instant {
     }
   }
 
-  /// The date of a time; nil if it has none in 32 bits.
+  /// The serialized date of a timestamp; nil if the day number does not fit in 32 bits.
   static func date(ofMilliseconds milliseconds: Int64) -> [UInt8]? {
     let days = Calendar.floorDivide(milliseconds, Calendar.millisecondsPerDay).quotient
     return UInt32(exactly: days + 1 << 31).map(BigEndian.bytes)

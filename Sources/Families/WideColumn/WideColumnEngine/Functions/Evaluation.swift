@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// What a value is made for: a column, an element, an argument; messages name it.
+/// The target of a value, such as a column, a collection element or a function argument.
 struct Receiver: Equatable, Sendable {
-  /// `v`, `value(l)`, `key(m)`, `[ttl]`, `[limit]`
+  /// The name in error messages: `v`, `value(l)`, `key(m)`, `[ttl]`, `[limit]`.
   var name: String
   var type: CQLType
 }
 
-/// Where new values come from: the engine's randomness and the last time given to a timeuuid. One
-/// for an engine.
+/// The engine's generator of random UUIDs and timeuuids. Each engine has one.
 final class ValueSources {
   var random: SeededRandom
-  /// The last time given to a timeuuid, in 100 ns since 1582; the next one is later.
+  /// The timestamp of the last timeuuid, in 100 ns units since 1582. The next one is always
+  /// greater.
   var lastTimeUUIDTicks: UInt64 = 0
-  /// The node and clock sequence of the timeuuids made here: their lower 8 bytes.
+  /// The lower 8 bytes of every generated timeuuid: the clock sequence and the node.
   let node: UInt64
 
   init(random: SeededRandom) {
@@ -22,14 +22,14 @@ final class ValueSources {
     self.random = random
   }
 
-  /// A new timeuuid of a time, later than every one before.
+  /// Generates a timeuuid for the given time that sorts after all earlier ones.
   func timeUUID(atMilliseconds milliseconds: Int64) -> [UInt8] {
     let ticks = UInt64(bitPattern: milliseconds &* 10_000 &+ UUIDValue.ticksTo1970)
     lastTimeUUIDTicks = max(ticks, lastTimeUUIDTicks + 1)
     return UUIDValue.timeUUID(ticks: lastTimeUUIDTicks, lower: node)
   }
 
-  /// A new random uuid, of version 4.
+  /// Generates a random (version 4) UUID.
   func uuid() -> [UInt8] {
     let high = random.next() & 0xFFFF_FFFF_FFFF_0FFF | 0x4000
     let low = random.next() & 0x3FFF_FFFF_FFFF_FFFF | 1 << 63
@@ -37,20 +37,20 @@ final class ValueSources {
   }
 }
 
-/// What a term may depend on besides its text. One for an execution of a statement.
+/// The inputs for evaluating terms during one execution of a statement.
 struct EvaluationContext {
-  /// Where functions and user types without a keyspace are looked for.
+  /// The keyspace in which unqualified function and user type names are resolved.
   var keyspace: String?
-  /// The values of the markers.
+  /// The values of the bind markers.
   var markers = MarkerSource.none
   var nowMilliseconds: Int64
   var sources: ValueSources
   var userType: CQLType.UserTypeLookup
-  /// The partition key whose values `token()` takes.
+  /// The partition key columns, which determine the arguments of `token()`.
   var tokenColumns: ArraySlice<ColumnSchema> = []
   var budget: StatementBudget?
 
-  /// Asks for the memory to turn values of this size into text, which takes several copies.
+  /// Reserves the memory to convert values of this size to text, which takes several copies.
   func reserve(_ sizeBytes: Int) throws(EngineError) {
     if sizeBytes > 1 << 16 { try budget?.checkLimits(taking: 8 * sizeBytes) }
   }
@@ -66,22 +66,23 @@ extension StatementContext {
 }
 
 extension Term {
-  /// The value of the term for a place of a known type; nil if it is null.
+  /// Evaluates the term for a receiver of a known type. Returns nil for null.
   ///
-  /// The value of a list, set, map or user type is whole (serialized), also if the column keeps it
-  /// as cells. Sets and maps come sorted and without repetitions.
-  /// - Throws: `InvalidRequestException` if the term is of another type, a function is not known or
-  ///   a marker has no value; `OperationExecutionException`, `FunctionExecutionException`.
+  /// A list, set, map or user type value is returned in serialized form, even if the column stores
+  /// it as multiple cells. Sets and maps are sorted and deduplicated.
+  /// - Throws: `InvalidRequestException` for a type mismatch, an unknown function or an unbound
+  ///   marker; `OperationExecutionException` or `FunctionExecutionException` if evaluation fails.
   func value(
     for receiver: Receiver, in context: EvaluationContext
   ) throws(EngineError) -> [UInt8]? {
     var compiler = ExpressionCompiler(context: context, scope: nil)
     let expression = try compiler.compile(Selector(term: self), for: receiver)
-    // What a function would say of a value that is yet to come, nobody knows.
+    // During PREPARE the bind values are unknown, so return a sample value without calling any
+    // function.
     if case .noted = context.markers { return receiver.type.sample }
     return try expression.node.value(in: ComputedRow(context: context))
   }
 
-  /// The term as messages quote it.
+  /// The term's text for error messages.
   var text: String { Selector(term: self).text }
 }

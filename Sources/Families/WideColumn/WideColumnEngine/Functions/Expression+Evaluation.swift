@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension Expression {
-  /// The value; nil if it is null.
+  /// Evaluates the expression. Returns nil for null.
   func value(in row: ComputedRow) throws(EngineError) -> [UInt8]? {
     switch self {
     case .value(let value): return value

@@ -1,13 +1,13 @@
-/// A term or a selector, resolved: what it is computed from.
+/// A term or selector after name and type resolution.
 indirect enum Expression: Sendable {
   case value([UInt8]?)
-  /// A marker; its value is read from the parameters when it is computed.
+  /// A bind marker, whose value is read from the parameters during evaluation.
   case marker(index: Int, name: String?, Receiver)
-  /// A fetched column, by its place in ``SelectionPlan/fetchedColumns``.
+  /// A fetched column, by its index in ``SelectionPlan/fetchedColumns``.
   case column(Int)
   case writeTime(Int)
   case timeToLive(Int)
-  /// The result of an aggregate, by its place among those of the plan.
+  /// The result of an aggregate, by its index in the plan's aggregates.
   case aggregate(Int)
   case call(Function.Scalar, [Expression])
   case token([Expression])
@@ -17,22 +17,22 @@ indirect enum Expression: Sendable {
   case arithmetic(ArithmeticOperator, Typed, Typed)
   case negation(Expression, CQLType)
   case field(Expression, index: Int, count: Int)
-  /// The value of a map's key, or a set's element if it is there.
+  /// Element selection: a map's value for a key, or a set's element if it is present.
   case element(Expression, CQLType, key: Expression)
   case slice(Expression, CQLType, from: Expression?, to: Expression?)
-  /// A collection of parts: of a map the keys and values by turns.
+  /// A collection literal. For a map, keys and values alternate.
   case collection(CQLType, [Expression])
-  /// A tuple or a user type.
+  /// A tuple or user type literal.
   case fields([Expression])
 
-  /// An expression and the type of its values.
+  /// An expression and its result type.
   struct Typed: Sendable {
     var node: Expression
     var type: CQLType
   }
 }
 
-/// What expressions are computed over: a fetched row, aggregates' results, parameters.
+/// The inputs for evaluating an expression: a fetched row, aggregate results and parameters.
 struct ComputedRow {
   var input: SelectionPlan.Input?
   var aggregates: [[UInt8]?] = []

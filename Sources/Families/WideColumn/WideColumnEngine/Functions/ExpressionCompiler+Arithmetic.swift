@@ -14,8 +14,8 @@ extension ExpressionCompiler {
     return Expression.Typed(node: .arithmetic(sign, a, b), type: type)
   }
 
-  /// The types of an operation's operands: their own, or for constants the one that they prefer, or
-  /// the one of the place that the result is for.
+  /// Infers the operand types. Each operand uses its exact type; a constant uses its preferred
+  /// type, or else the receiver's type.
   mutating func operandTypes(
     _ sign: ArithmeticOperator, _ left: Selector, _ right: Selector, receiver: CQLType?
   ) throws(EngineError) -> (left: CQLType, right: CQLType) {
@@ -32,7 +32,7 @@ extension ExpressionCompiler {
       guard a != nil, b != nil else { throw ambiguous(sign, left, right) }
       throw unsupported(sign, left, right)
     }
-    // Constants and markers take the type of the place.
+    // Constants and bind markers fall back to the receiver's type.
     let x = fallback(left, own: ownLeft, preferred: a, receiver)
     let y = b == .duration ? .duration : fallback(right, own: ownRight, preferred: b, receiver)
     guard let x, let y else { throw ambiguous(sign, left, right) }
@@ -46,7 +46,7 @@ extension ExpressionCompiler {
     own ?? (assignability(of: operand, to: receiver) == .none ? preferred : receiver)
   }
 
-  /// The type that a constant has where its place does not say; nil for all else.
+  /// The type of a constant when no type is expected; nil for any other selector.
   func preferredType(of selector: Selector) -> CQLType? {
     switch selector.kind {
     case .term(let term):

@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension ExpressionCompiler {
-  /// The type of a call's result; nil if its place decides.
+  /// The return type of a call; nil if it depends on the receiver.
   mutating func returnType(
     of name: QualifiedName, _ arguments: [Selector]
   ) throws(EngineError) -> CQLType? {
@@ -108,7 +108,7 @@ extension ExpressionCompiler {
       node: .fromJSON(try compile(arguments[0], for: place).node, receiver), type: receiver.type)
   }
 
-  /// Finds the function that a call means.
+  /// Resolves a call to one of the function's overloads.
   private mutating func function(
     _ name: QualifiedName, _ arguments: [Selector], receiver: Receiver?
   ) throws(EngineError) -> Function {
@@ -169,7 +169,7 @@ extension ExpressionCompiler {
     return worst
   }
 
-  /// Checks the arguments of the only function that a call can mean.
+  /// Checks the arguments against a function that has only one overload.
   private mutating func check(
     _ arguments: [Selector], of function: Function, at span: SourceSpan
   ) throws(EngineError) {

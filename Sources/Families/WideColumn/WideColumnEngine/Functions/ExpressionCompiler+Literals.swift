@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension ExpressionCompiler {
-  /// A collection, a tuple or a user type's value, part by part.
+  /// Compiles a collection, tuple or user type literal, element by element.
   mutating func compile(
     literal selector: Selector, for receiver: Receiver?
   ) throws(EngineError) -> Expression.Typed {
@@ -36,7 +36,7 @@ extension ExpressionCompiler {
       "Invalid \(kind) literal for \(place.name) of type \(place.type.name)", at: selector.span)
   }
 
-  /// Checks that a part of a literal fits.
+  /// Checks that an element of a literal is assignable to the expected type.
   private mutating func check(
     _ part: Selector, _ role: String, of kind: String, fits type: CQLType, in place: Receiver
   ) throws(EngineError) {
@@ -47,7 +47,7 @@ extension ExpressionCompiler {
     }
   }
 
-  /// Refuses markers in a collection of a term.
+  /// Rejects bind markers inside a term's collection literal.
   private func checkMarkers(
     _ part: Selector, of kind: String, in place: Receiver
   ) throws(EngineError) {
@@ -178,7 +178,7 @@ extension ExpressionCompiler {
 }
 
 extension Selector {
-  /// Whether a marker is in it.
+  /// Whether the selector contains a bind marker.
   fileprivate var hasMarker: Bool {
     switch kind {
     case .term(let term): if case .marker = term.kind { true } else { false }

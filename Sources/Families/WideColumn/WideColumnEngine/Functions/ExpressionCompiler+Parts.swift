@@ -12,7 +12,7 @@ extension ExpressionCompiler {
 
   private func place(of column: SelectionScope.Column) -> Int { places[column.name] ?? 0 }
 
-  /// A column, or what is picked out of one.
+  /// Compiles a selector that reads a column or a part of one.
   mutating func compile(part selector: Selector) throws(EngineError) -> Expression.Typed {
     switch selector.kind {
     case .column(let name):
@@ -37,7 +37,7 @@ extension ExpressionCompiler {
     }
   }
 
-  /// A column that has a time of writing.
+  /// Resolves the argument of `writetime` or `ttl`, which must be a single-cell, non-key column.
   private func attributed(
     _ name: Identifier, _ function: String
   ) throws(EngineError) -> SelectionScope.Column {
@@ -55,7 +55,7 @@ extension ExpressionCompiler {
     return column
   }
 
-  /// Notes an aggregate and gives the place of its result.
+  /// Registers an aggregate and returns an expression that refers to its result.
   mutating func aggregate(
     _ aggregate: Aggregate, over argument: Expression?, at span: SourceSpan
   ) throws(EngineError) -> Expression {
@@ -72,7 +72,7 @@ extension ExpressionCompiler {
   ) throws(EngineError) -> Expression.Typed {
     let target = try resolved(name)
     let inner = try compile(operand, for: nil)
-    // There are functions for casts to text, none for those to varchar.
+    // Cassandra has cast functions to `text`, but none to `varchar`.
     let isVarchar = target == .text && name.span.end - name.span.start == "varchar".utf8.count
     guard Cast.isPossible(from: inner.type, to: target), !isVarchar || inner.type == target else {
       throw .invalidRequest(
@@ -128,7 +128,7 @@ extension ExpressionCompiler {
     return Expression.Typed(node: .element(inner.node, inner.type, key: keyNode), type: type)
   }
 
-  /// What a key of a map or an element of a set is given to.
+  /// The receiver for a map key or a set element.
   private func keyPlace(_ name: String, _ type: CQLType) -> Receiver {
     switch type {
     case .map(let key, _, _): Receiver(name: "key(\(name))", type: key)
@@ -168,7 +168,7 @@ extension ExpressionCompiler {
       node: .slice(inner.node, inner.type, from: bounds[0], to: bounds[1]), type: inner.type)
   }
 
-  /// The name that the column of a compiled selector gets.
+  /// The result column name of a compiled selector.
   func columnName(of selector: Selector) -> String {
     SelectorWriter(keyspace: keyspace, redundantCasts: redundantCasts).text(of: selector)
   }

@@ -1,8 +1,8 @@
 import EngineAPI
 
 extension ExpressionCompiler {
-  /// The type that a selector has by itself; nil if its place decides.
-  /// - Throws: what resolving the functions in it throws.
+  /// The selector's exact type; nil if it depends on the receiver.
+  /// - Throws: any error from resolving the function calls in the selector.
   mutating func exactType(of selector: Selector) throws(EngineError) -> CQLType? {
     let key = selector.span.start..<max(selector.span.start, selector.span.end)
     switch selector.kind {
@@ -78,8 +78,8 @@ extension ExpressionCompiler {
     return type.index(of: field.text).map { type.fields[$0].type }
   }
 
-  /// How well a selector fits a place of a type. What cannot be resolved fits weakly: resolving it
-  /// in its place will tell what is wrong.
+  /// How well a selector can be assigned to a type. An unresolvable selector is weakly assignable,
+  /// so that compiling it later reports the actual error.
   mutating func assignability(of selector: Selector, to type: CQLType) -> Assignability {
     switch selector.kind {
     case .term(let term):

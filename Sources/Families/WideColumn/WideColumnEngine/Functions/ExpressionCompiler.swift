@@ -1,27 +1,27 @@
 import EngineAPI
 
-/// Resolves terms and selectors: finds their types, functions and columns.
+/// Compiles terms and selectors to expressions by resolving their types, functions and columns.
 ///
-/// Types flow both ways, as in Cassandra: down from the place that a value is for (a column, an
-/// argument), up from what has a type of its own (a column, a cast, a function's result).
+/// Type inference is bidirectional, as in Cassandra: expected types flow down from the receiver (a
+/// column or an argument), and exact types flow up from columns, casts and function results.
 struct ExpressionCompiler {
-  /// An aggregate of the selection and what it goes over; nil if it counts rows.
+  /// An aggregate function in the selection and its argument, which is nil for `count(*)`.
   struct AggregateCall: Sendable {
     var aggregate: Aggregate
     var argument: Expression?
   }
 
   let context: EvaluationContext
-  /// The table that is selected from; nil for terms, which have no columns.
+  /// The table being selected from; nil for terms, which cannot refer to columns.
   let scope: SelectionScope?
-  /// Where each fetched column is in a row.
+  /// The index of each fetched column in a row, by column name.
   var places: [String: Int] = [:]
   var aggregates: [AggregateCall] = []
   var isInAggregate = false
-  /// Where casts stand that change nothing: they are not named in a column's name.
+  /// The source ranges of no-op casts, which are omitted from result column names.
   var redundantCasts: Set<Range<Int>> = []
-  /// Types found before, by span: looking at each candidate of nested calls anew would take time
-  /// exponential in their depth.
+  /// Memoized types by source range. Without them, overload resolution would take exponential time
+  /// in the depth of nested calls.
   var knownTypes: [Range<Int>: CQLType?] = [:]
 
   init(context: EvaluationContext, scope: SelectionScope?) {
@@ -31,8 +31,8 @@ struct ExpressionCompiler {
 
   var keyspace: String? { scope?.keyspace ?? context.keyspace }
 
-  /// Resolves a selector.
-  /// - Parameter receiver: the place that it is for; nil in a selection clause.
+  /// Compiles a selector to a typed expression.
+  /// - Parameter receiver: the target of the value; nil in a selection clause.
   mutating func compile(
     _ selector: Selector, for receiver: Receiver?
   ) throws(EngineError) -> Expression.Typed {
@@ -153,7 +153,7 @@ struct ExpressionCompiler {
 }
 
 extension Constant.Kind {
-  /// As messages name it.
+  /// The name of the constant's kind in error messages.
   var name: String {
     switch self {
     case .string: "STRING"

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// A native function or aggregate for arguments of certain types.
+/// One overload of a native scalar or aggregate function.
 struct Function: Sendable {
-  /// Arguments to a result; nil is null in both.
+  /// The implementation of a scalar function. Nil represents null in the arguments and the result.
   typealias Scalar =
     @Sendable (_ arguments: [[UInt8]?], _ context: EvaluationContext) throws(EngineError)
     -> [UInt8]?
@@ -12,7 +12,7 @@ struct Function: Sendable {
     case aggregate(Aggregate)
   }
 
-  /// Without `system.`, in lower case.
+  /// The lowercase function name, without the `system.` prefix.
   var name: String
   var argumentTypes: [CQLType]
   var returnType: CQLType
@@ -20,13 +20,13 @@ struct Function: Sendable {
 
   var isAggregate: Bool { if case .aggregate = body { true } else { false } }
 
-  /// `system.max : (int) -> int`
+  /// The signature for error messages, such as `system.max : (int) -> int`.
   var signature: String {
     "system.\(name) : (\(argumentTypes.map(\.name).joined(separator: ", "))) -> \(returnType.name)"
   }
 }
 
-/// How an aggregate goes over its rows.
+/// The kind of an aggregate function.
 enum Aggregate: Equatable, Sendable {
   case countRows, count
   case minimum(CQLType)

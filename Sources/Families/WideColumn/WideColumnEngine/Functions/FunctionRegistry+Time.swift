@@ -4,7 +4,7 @@ import EngineAPI
 extension FunctionRegistry {
   static let times: [Function] = makers + bounds + conversions
 
-  /// Functions of no argument: the statement's time, and new uuids.
+  /// Functions without arguments that return the statement's time or a new UUID.
   private static let makers: [Function] = [
     maker("now", .timeuuid) { $0.sources.timeUUID(atMilliseconds: $0.nowMilliseconds) },
     maker("current_timeuuid", .timeuuid) {
@@ -29,7 +29,7 @@ extension FunctionRegistry {
       body: .scalar { (_, context) in make(context) })
   }
 
-  /// The least and the greatest timeuuid of a time: no timeuuid that was given out is either.
+  /// The smallest and largest timeuuid for a timestamp. Neither equals any generated timeuuid.
   private static let bounds: [Function] = [
     bound("min_timeuuid", lower: 0x8080_8080_8080_8080, ticks: 0),
     bound("max_timeuuid", lower: 0x7F7F_7F7F_7F7F_7F7F, ticks: 9_999),

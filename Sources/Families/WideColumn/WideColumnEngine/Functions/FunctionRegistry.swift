@@ -15,12 +15,12 @@ enum FunctionRegistry {
     return older.name == function.name ? [function] : [function, older]
   }
 
-  /// Every name, in order.
+  /// The names of all native functions, sorted.
   static let names: [String] =
     (Array(functions.keys) + ["from_json", "fromjson", "to_json", "tojson", "token"]
     + VectorSimilarity.allCases.map(\.functionName)).sorted()
 
-  /// The types that values of functions have, in the order of Cassandra's declarations.
+  /// The native types for which functions have overloads, in Cassandra's declaration order.
   static let nativeTypes: [CQLType] = [
     .ascii, .bigint, .blob, .boolean, .counter, .date, .decimal, .double, .duration, .float, .inet,
     .int, .smallint, .text, .time, .timestamp, .timeuuid, .tinyint, .uuid, .varint,

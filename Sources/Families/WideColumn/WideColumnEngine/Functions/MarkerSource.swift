@@ -1,17 +1,17 @@
 import EngineAPI
 
-/// Where the values of a statement's markers come from.
+/// The source of the values for a statement's bind markers.
 enum MarkerSource {
-  /// From whoever hands over JSON.
+  /// Parameters supplied as JSON.
   case parameters(Parameters)
-  /// From a driver, in the protocol's binary form.
+  /// Values from a driver, in the native protocol's binary format.
   case bound(BoundValues)
-  /// From nowhere yet: the statement is being prepared, and what its markers are for is noted.
+  /// No values yet: the statement is being prepared, and each marker's receiver is recorded.
   case noted(MarkerNotes)
 
   static var none: MarkerSource { .parameters(.none) }
 
-  /// No marker has a value.
+  /// Whether no values were supplied.
   var isEmpty: Bool {
     switch self {
     case .parameters(.none): true
@@ -20,8 +20,8 @@ enum MarkerSource {
     }
   }
 
-  /// The value of a marker.
-  /// - Throws: `InvalidRequestException` if there is none or it is of another type.
+  /// The value of a bind marker.
+  /// - Throws: `InvalidRequestException` if the value is missing or has the wrong type.
   func value(
     at index: Int, name: String?, for receiver: Receiver
   ) throws(EngineError) -> [UInt8]? {
@@ -34,23 +34,23 @@ enum MarkerSource {
   }
 }
 
-/// Values that came with a request.
+/// The bind values of a driver's request.
 struct BoundValues: Equatable {
   enum Value: Equatable {
     case null
-    /// What the marker would change stays as it is.
+    /// The protocol's "unset" value, which leaves the marker's target unchanged.
     case unset
     case bytes([UInt8])
   }
 
   var values: [Value] = []
-  /// Of the values, where they are told apart by names; empty where the order does.
+  /// The names of the values if they are bound by name; empty if they are bound by position.
   var names: [String] = []
 
-  /// - Returns: nil if there is none for the marker.
+  /// - Returns: nil if no value is bound to the marker.
   func bound(at index: Int, name: String?, for receiver: Receiver) -> Value? {
     guard !names.isEmpty else { return index < values.count ? values[index] : nil }
-    // A marker without a name is called as what it is for.
+    // An anonymous marker takes the name of its receiver.
     return names.firstIndex(of: name ?? receiver.name).map { values[$0] }
   }
 
@@ -84,7 +84,8 @@ extension Parameters {
 }
 
 extension Term {
-  /// Whether it is a marker that a driver has left unset: then what it is for stays as it is.
+  /// Whether the term is a bind marker that the driver left unset, so that its target stays
+  /// unchanged.
   func isUnset(for receiver: Receiver, in context: EvaluationContext) -> Bool {
     guard case .marker(let index, let name) = kind, case .bound(let bound) = context.markers
     else { return false }
@@ -93,9 +94,8 @@ extension Term {
 }
 
 extension CQLType {
-  /// A value with the elements of its sets and maps in order, each once: drivers send them in
-  /// theirs.
-  /// - Parameter bytes: a value of the type.
+  /// Sorts and deduplicates the sets and maps in a value, since drivers may send them in any order.
+  /// - Parameter bytes: a serialized value of this type.
   func ordered(_ bytes: [UInt8]) -> [UInt8] {
     guard hasOrder else { return bytes }
     switch self {
@@ -118,7 +118,7 @@ extension CQLType {
     }
   }
 
-  /// Whether a set or a map is in it.
+  /// Whether the type is or contains a set or a map.
   private var hasOrder: Bool {
     switch self {
     case .set, .map: true

@@ -8,15 +8,16 @@ enum Murmur3 {
   private static let c1: UInt64 = 0x87C3_7B91_1142_53D5
   private static let c2: UInt64 = 0x4CF5_AD43_2745_937F
 
-  /// The token of a partition key: the value itself of one column, or of several the framed form
-  /// (each: its size in 2 bytes, its bytes, 00). The least token is of no key.
+  /// The token of a serialized partition key: the raw value of a single column, or the composite
+  /// form (2-byte length, bytes and 00 for each column). The minimum token is reserved for the
+  /// empty key.
   static func token(of partitionKey: [UInt8]) -> Int64 {
     if partitionKey.isEmpty { return .min }
     let token = Int64(bitPattern: hash(partitionKey))
     return token == .min ? .max : token
   }
 
-  /// The bytes that are hashed for a partition key of these values.
+  /// Serializes the values of a partition key for hashing.
   static func partitionKey(of values: [[UInt8]]) -> [UInt8] {
     if values.count == 1 { return values[0] }
     var key: [UInt8] = []

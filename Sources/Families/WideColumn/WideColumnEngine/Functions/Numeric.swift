@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// A number of one of CQL's numeric types, on its way into another or through an operator.
+/// A value of any CQL numeric type, decoded for a cast or an arithmetic operation.
 enum Numeric: Equatable, Sendable {
   case integer(Int64)
-  /// Of scale 0.
+  /// An arbitrary-precision integer, stored as a decimal with scale 0.
   case varint(BigDecimal)
   case float(Float)
   case double(Double)
   case decimal(BigDecimal)
 
-  /// Reads a value; nil if the type is no number or the value is empty.
+  /// Decodes a value; nil if the type is not numeric or the value is empty.
   init?(_ bytes: [UInt8], of type: CQLType) {
     switch type {
     case .tinyint: self.init(BigEndian.integer(bytes, as: Int8.self))
@@ -37,9 +37,10 @@ enum Numeric: Equatable, Sendable {
     self = .integer(Int64(truncatingIfNeeded: value))
   }
 
-  /// The number in another type, as Java converts: fractions are cut off, integers lose their upper
-  /// bits, floating-point numbers beyond an integer's range become its bounds.
-  /// - Returns: nil if the type is no number or cannot hold NaN or the infinities.
+  /// Converts the number with Java's rules: fractions are truncated, integers lose their high bits,
+  /// and out-of-range floating-point numbers are clamped to the integer type's bounds.
+  /// - Returns: nil if the type is not numeric, or if the number is NaN or infinite and the type
+  ///   cannot represent it.
   func bytes(as type: CQLType) -> [UInt8]? {
     switch type {
     case .tinyint: BigEndian.bytes(Int8(truncatingIfNeeded: narrow))
@@ -54,7 +55,7 @@ enum Numeric: Equatable, Sendable {
     }
   }
 
-  /// As Java's `longValue()`.
+  /// Equivalent to Java's `longValue()`.
   var long: Int64 {
     switch self {
     case .integer(let value): value
@@ -65,7 +66,7 @@ enum Numeric: Equatable, Sendable {
     }
   }
 
-  /// As Java's `intValue()`, which bytes and shorts are cut from.
+  /// Equivalent to Java's `intValue()`, which is then truncated for `tinyint` and `smallint`.
   private var narrow: Int64 {
     switch self {
     case .float(let value): Int64(Self.clamped(Double(value), Int32.self))
@@ -120,7 +121,7 @@ enum Numeric: Equatable, Sendable {
     }
   }
 
-  /// Why ``decimal`` is nil; nil if it is not.
+  /// The reason why ``decimal`` is nil; nil if the conversion succeeds.
   var decimalComplaint: String? {
     let value = double
     if value.isFinite { return nil }
@@ -141,7 +142,7 @@ extension CQLType {
 
   private var isFloatingPoint: Bool { self == .float || self == .double || self == .decimal }
 
-  /// The type of an arithmetic operation's result; nil if one of the types is no number.
+  /// The result type of an arithmetic operation; nil if either type is not numeric.
   static func promoted(_ left: CQLType, _ right: CQLType) -> CQLType? {
     guard left.isNumeric, right.isNumeric else { return nil }
     let size = max(left.fixedSizeBytes ?? 16, right.fixedSizeBytes ?? 16)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What the planner of a selection needs to know of a table.
+/// The table metadata needed to resolve a selection clause.
 struct SelectionScope {
   struct Column: Equatable, Sendable {
     var name: String
@@ -10,16 +10,16 @@ struct SelectionScope {
 
   var keyspace: String
   var table: String
-  /// In the order of `SELECT *`.
+  /// The table's columns, in `SELECT *` order.
   var columns: [Column]
-  /// In the order of the key: what `token()` takes.
+  /// The partition key column names in key order, which are the arguments of `token()`.
   var partitionKey: [String]
 }
 
-/// The selectors of a SELECT, resolved against a table: names, types, and how to compute them.
+/// The selectors of a SELECT, resolved against a table into result names, types and expressions.
 struct SelectionPlan: Sendable {
   struct Output: Equatable, Sendable {
-    /// The alias or Cassandra's own: `cast(b as int)`.
+    /// The alias, or the name that Cassandra generates, such as `cast(b as int)`.
     var name: String
     var type: CQLType
   }
@@ -27,29 +27,31 @@ struct SelectionPlan: Sendable {
   /// One fetched row: the values of ``SelectionPlan/fetchedColumns``, in that order.
   struct Input {
     var values: [[UInt8]?]
-    /// In microseconds; nil where there is no cell. May be empty if no `writetime` is asked.
+    /// Write timestamps in microseconds; nil for a missing cell. May be empty if `writetime` is not
+    /// selected.
     var timestamps: [Int64?] = []
-    /// In seconds that remain; nil where the cell does not expire. May be empty if no `ttl` is
-    /// asked.
+    /// Remaining TTLs in seconds; nil for a cell that does not expire. May be empty if `ttl` is not
+    /// selected.
     var timesToLive: [Int32?] = []
   }
 
-  /// What a result row has: one column `[json]` if ``isJSON``.
+  /// The result columns: a single `[json]` column if ``isJSON``.
   var outputs: [Output]
-  /// Columns of the table that the selectors look at, in the order of the table.
+  /// The columns that the selectors reference, in table order.
   var fetchedColumns: [String]
   var needsTimestamps: Bool
   var needsTimesToLive: Bool
-  /// Whether rows are to be gathered into groups: there is an aggregate.
+  /// Whether the selection contains an aggregate function.
   var isAggregate: Bool { !aggregates.isEmpty }
   let aggregates: [ExpressionCompiler.AggregateCall]
   private let isJSON: Bool
   private let nodes: [Expression]
-  /// Of the nodes, before they are put into one JSON text.
+  /// The name and type of each expression in `nodes`, before they are combined into JSON.
   private let columns: [Output]
 
   /// Resolves the selectors.
-  /// - Throws: `InvalidRequestException` for unknown columns and functions and for wrong arguments.
+  /// - Throws: `InvalidRequestException` for an unknown column or function, or for invalid
+  ///   arguments.
   init(
     _ selection: SelectStatement.Selection, isJSON: Bool, scope: SelectionScope,
     context: EvaluationContext
@@ -65,7 +67,7 @@ struct SelectionPlan: Sendable {
     var nodes: [Expression] = []
     var columns: [Output] = []
     for item in items {
-      // In parentheses alone it may be a tuple of one, or no tuple.
+      // A single parenthesized selector is ambiguous, because it could be a one-element tuple.
       if case .tuple(let elements) = item.selector.kind, elements.count == 1 {
         throw compiler.cannotInfer(item.selector)
       }
@@ -94,14 +96,14 @@ struct SelectionPlan: Sendable {
     }
   }
 
-  /// The result row of one fetched row; for a plan without aggregates.
+  /// Computes the result row for one fetched row. The plan must have no aggregates.
   func row(
     from input: Input, context: EvaluationContext
   ) throws(EngineError) -> [[UInt8]?] {
     try row(in: ComputedRow(input: input, context: context))
   }
 
-  /// A group with no rows yet.
+  /// Creates an empty aggregation group.
   func makeGroup() -> SelectionGroup { SelectionGroup(plan: self) }
 
   fileprivate func row(in row: ComputedRow) throws(EngineError) -> [[UInt8]?] {
@@ -114,7 +116,7 @@ struct SelectionPlan: Sendable {
   }
 }
 
-/// The rows gathered so far for one row of an aggregating result.
+/// The aggregation state for one result row.
 struct SelectionGroup {
   let plan: SelectionPlan
   private var first: SelectionPlan.Input?
@@ -125,7 +127,7 @@ struct SelectionGroup {
     accumulators = plan.aggregates.map { Accumulator($0.aggregate) }
   }
 
-  /// Takes in one more fetched row.
+  /// Adds a fetched row to the group.
   mutating func add(
     _ input: SelectionPlan.Input, context: EvaluationContext
   ) throws(EngineError) {
@@ -136,14 +138,14 @@ struct SelectionGroup {
     }
   }
 
-  /// The result row; columns outside of aggregates are of the group's first row.
+  /// The result row. Non-aggregated columns take their values from the group's first row.
   func row(context: EvaluationContext) throws(EngineError) -> [[UInt8]?] {
     try plan.row(
       in: ComputedRow(input: first, aggregates: accumulators.map(\.result), context: context))
   }
 }
 
-/// The columns that selectors look at.
+/// Collects the columns that selectors reference.
 private struct ColumnUses {
   var names: Set<String> = []
   var hasWriteTime = false
@@ -171,7 +173,7 @@ private struct ColumnUses {
       }
     case .userValue(let fields):
       for field in fields {
-        // With a hint of a map, the names are columns.
+        // Under a map type hint, the field names refer to columns.
         names.insert(field.name.text)
         add(field.value)
       }

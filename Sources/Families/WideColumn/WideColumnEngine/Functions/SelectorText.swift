@@ -1,8 +1,8 @@
 import EngineAPI
 
 extension Selector {
-  /// A term as the selector that it would be. Terms are the selectors without columns, so both are
-  /// resolved by the same rules.
+  /// Converts a term to a selector. A term is a selector without column references, so both share
+  /// one resolver.
   init(term: Term) {
     span = term.span
     switch term.kind {
@@ -24,15 +24,15 @@ extension Selector {
     }
   }
 
-  /// The selector as messages quote it.
+  /// The selector's text for error messages.
   var text: String { SelectorWriter().text(of: self) }
 }
 
-/// Writes selectors: for messages as they were typed, and for columns' names, where user types have
-/// their keyspace and casts that change nothing are left out.
+/// Formats selectors. Error messages show them as typed; result column names qualify user types
+/// with their keyspace and omit no-op casts.
 struct SelectorWriter {
   var keyspace: String?
-  /// The places of the casts to leave out.
+  /// The source ranges of the casts to omit.
   var redundantCasts: Set<Range<Int>> = []
 
   func text(of selector: Selector) -> String {

@@ -1,8 +1,8 @@
 import EngineAPI
 import Vectors
 
-/// How alike two float vectors are. A higher score means closer, and the scores of unit vectors
-/// are between 0 and 1.
+/// A similarity measure for float vectors. A higher score means closer, and the scores of unit
+/// vectors are between 0 and 1.
 ///
 /// **Source:** Cassandra 5.0, `VectorFcts`; JVector, `VectorSimilarityFunction`.
 enum VectorSimilarity: String, CaseIterable, Sendable {

@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// The entries of secondary indexes, in the same tree as the table: the value first, then where
-/// the row is. See ``StorageKey``.
+/// Keys of secondary index entries, which share the table's LSM tree. Each has the indexed value
+/// followed by the row's key. See ``StorageKey``.
 enum IndexKey {
-  /// What an index finds a row by: a value, or a key and a value of a map.
+  /// An indexed term: a value, or the key and value of a map entry.
   typealias Term = [[UInt8]]
 
-  /// The beginning of all entries of one term; nil if the term is too long to be indexed.
+  /// The key prefix of all entries for a term; nil if the term is too long to be indexed.
   static func prefix(_ index: IndexSchema, on column: CQLType, term: Term) -> [UInt8]? {
     guard term.sizeBytes < Int(UInt16.max) else { return nil }
     var bytes = StorageKey.index(index.id)
@@ -23,8 +23,8 @@ enum IndexKey {
     return bytes
   }
 
-  /// An entry for a row, or for a partition where the column is static.
-  /// - Parameter place: the stored key of the row, or of the partition, without its column.
+  /// The key of an entry for a row, or for a partition if the column is static.
+  /// - Parameter rowKey: the stored key of the row or partition, without a column.
   static func entry(_ prefix: [UInt8], place: ArraySlice<UInt8>) -> [UInt8] {
     prefix + place.dropFirst()
   }
@@ -35,7 +35,7 @@ enum IndexKey {
     return OrderedEncoding.readSigned(key[...], at: &offset)
   }
 
-  /// The inverse of ``entry(_:place:)``.
+  /// The inverse of ``entry(_:rowKey:)``.
   static func place(ofEntry key: [UInt8], in index: IndexSchema) -> [UInt8]? {
     termEnd(ofEntry: key, in: index).map { [StorageKey.dataSection] + key[$0...] }
   }

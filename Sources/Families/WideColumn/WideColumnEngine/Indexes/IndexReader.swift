@@ -4,10 +4,10 @@ import EngineAPI
 ///
 /// The entries of one term are stored in that order. Those of a range of terms are sorted first.
 final class IndexReader {
-  /// Where an entry points to.
+  /// The row or partition that an index entry points to.
   struct Hit {
     var partition: PartitionKey
-    /// The stored keys of the row, or of all rows of the partition.
+    /// The key range of the row, or of all rows in the partition.
     var rows: KeyRange
   }
 
@@ -23,13 +23,13 @@ final class IndexReader {
 
   private let table: TableSchema
   let cursor: CellCursor
-  /// Entries point to whole partitions.
+  /// Whether entries point to whole partitions instead of rows.
   private let pointsToPartitions: Bool
   private var entries: Entries
 
-  /// Returns nil if the table must be read instead: for a term that is too long to be indexed, a
-  /// wide range, a range in a cluster, whose entries are not in token order, or an index that may
-  /// list an equal value under other bytes.
+  /// Returns nil if the table must be scanned instead. That happens for a term that is too long to
+  /// be indexed, a wide range, any range in a cluster (its entries are not in token order), or an
+  /// index that may store an equal value with a different encoding.
   init?(
     _ index: IndexSchema, _ restriction: Restriction, _ table: TableSchema,
     _ engine: WideColumnEngine
@@ -105,7 +105,7 @@ final class IndexReader {
     return places.sorted { $0.lexicographicallyPrecedes($1) }
   }
 
-  /// Begins with the entry at which a page ended.
+  /// Resumes at the entry where the previous page ended.
   func start(at resumption: Resumption) {
     let place = pointsToPartitions ? resumption.partition : resumption.state.place
     switch entries {
@@ -115,7 +115,7 @@ final class IndexReader {
     }
   }
 
-  /// The next entry. What it points to may have changed since, so the row is still to be checked.
+  /// Returns the next entry. It may be stale, so the caller must recheck the row.
   func next() throws(EngineError) -> Hit? {
     guard let place = try nextPlace() else { return nil }
     var offset = 1

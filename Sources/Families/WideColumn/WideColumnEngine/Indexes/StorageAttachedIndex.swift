@@ -11,7 +11,7 @@ import UnicodeText
 /// **Source:** Cassandra 5.0, `StorageAttachedIndex`. **Differs:** Cassandra attaches a trie, a
 /// balanced tree or a graph to each memtable and SSTable.
 struct StorageAttachedIndex: Equatable, Sendable {
-  /// As `USING` named it.
+  /// The class name as written in `USING`.
   let className: String
   /// Sorted by name.
   let options: [Property.Entry]
@@ -41,7 +41,7 @@ struct StorageAttachedIndex: Equatable, Sendable {
     foldsToASCII = value("ascii") == "true"
   }
 
-  /// Whether texts that differ may count as equal.
+  /// Whether the index transforms text, so that different strings can compare equal.
   var analyzes: Bool { foldsCase || normalizes || foldsToASCII }
 
   /// A value as the index compares it.

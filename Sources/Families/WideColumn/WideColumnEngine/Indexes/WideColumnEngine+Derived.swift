@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What follows from a mutation: entries of indexes, rows of materialized views.
+/// Derives index entries and materialized view updates from a mutation.
 extension WideColumnEngine {
   func addDerived(
     to mutation: inout Mutation, _ context: StatementContext
@@ -29,14 +29,14 @@ extension WideColumnEngine {
   }
 }
 
-/// The index entries of cells.
+/// Computes the index entries for written cells.
 struct IndexMaintenance {
   let table: TableSchema
 
   init(_ table: TableSchema) { self.table = table }
 
-  /// What a change adds to the table's indexes. Entries of what it removes stay behind, and are
-  /// found out when they are read.
+  /// The index entries that a change adds. Entries for overwritten or deleted values remain, and
+  /// reads detect them as stale.
   /// - Throws: `InvalidRequestException` if an index cannot hold a value.
   func entries(for change: Mutation.Change) throws(EngineError) -> [Mutation.Change] {
     guard case .put(let key, let stored) = change, let cell = Cell(stored: stored, at: .min),
@@ -86,7 +86,8 @@ struct IndexMaintenance {
     }
   }
 
-  /// Of a value that is one cell: the whole of it, or the parts of a frozen collection.
+  /// The index terms of a single-cell value: the whole value, or the elements of a frozen
+  /// collection.
   private func parts(of value: [UInt8], _ type: CQLType, _ index: IndexSchema) -> [IndexKey.Term] {
     switch index.target {
     case .simple, .full: return [[value]]
@@ -99,19 +100,19 @@ struct IndexMaintenance {
   }
 }
 
-/// A stored key of a table, taken apart.
+/// The decoded components of a cell's stored key.
 struct CellPlace {
   let partition: PartitionKey
   let isStatic: Bool
   let clustering: [[UInt8]]
   let columnID: UInt16
   let path: [UInt8]
-  /// Where the partition's part of the key ends.
+  /// The offset at which the partition part of the key ends.
   let partitionEnd: Int
-  /// Where the row's part of the key ends; of a static column, the partition's.
+  /// The offset at which the row part of the key ends; `partitionEnd` for a static column.
   let rowEnd: Int
 
-  /// Nil if the key is none of a row.
+  /// Returns nil if the key does not belong to a row.
   init?(_ key: [UInt8], _ table: TableSchema) {
     guard key.first == StorageKey.dataSection else { return nil }
     var offset = 1

@@ -1,6 +1,6 @@
 import Storage
 
-/// Statements about a table that experiments run.
+/// Builds the CQL statements that experiments run against a table.
 struct ExperimentStatements {
   let table: TableSchema
 
@@ -8,7 +8,7 @@ struct ExperimentStatements {
     CQLType.quotedIfNeeded(table.keyspace) + "." + CQLType.quotedIfNeeded(table.name)
   }
 
-  /// `k = 1 AND l = 'a'`; nil for a key that no statement can name.
+  /// A WHERE condition such as `k = 1 AND l = 'a'`; nil if the key cannot be written in CQL.
   private func condition(_ partition: PartitionKey) -> String? {
     guard !partition.bytes.isEmpty else { return nil }
     return zip(table.partitionColumns, partition.values).map { column, value in
@@ -16,17 +16,18 @@ struct ExperimentStatements {
     }.joined(separator: " AND ")
   }
 
-  /// Reads a partition.
+  /// A SELECT of the whole partition.
   func read(_ partition: PartitionKey) -> String? {
     condition(partition).map { "SELECT * FROM \(name) WHERE \($0);" }
   }
 
-  /// Deletes what a partition held at a time.
+  /// A DELETE of the whole partition with the given timestamp.
   func delete(_ partition: PartitionKey, timestamp: Int64) -> String? {
     condition(partition).map { "DELETE FROM \(name) USING TIMESTAMP \(timestamp) WHERE \($0);" }
   }
 
-  /// Writes a text of any length: what stands before it and behind it. Nil if no column takes one.
+  /// A statement that writes a string of any length, as the text before and after that string. Nil
+  /// if the table has no suitable text column.
   /// - Parameter viewKeys: columns that are part of the key of a materialized view.
   func write(viewKeys: Set<String>) -> [String]? {
     let indexed = Set(table.indexes.map(\.columnName))
@@ -45,7 +46,7 @@ struct ExperimentStatements {
     ]
   }
 
-  /// Some value of a type that a key can have.
+  /// A sample literal of a key type; nil for an unsupported type.
   private static func example(of type: CQLType) -> String? {
     switch type {
     case .tinyint, .smallint, .int, .bigint, .varint, .decimal, .float, .double, .timestamp: "0"
@@ -63,8 +64,8 @@ struct ExperimentStatements {
 }
 
 extension WideColumnEngine {
-  /// Where views of a table are shown, and how it is read and written.
-  /// - Parameter arguments: of the view; the table's name alone if there are none.
+  /// The view target for a table: its view arguments, and statements that read and write it.
+  /// - Parameter arguments: the view's arguments; nil for just the table name.
   func place(
     of tree: TableTree, _ arguments: [String]? = nil, _ partition: PartitionKey? = nil
   ) -> ViewPlace {

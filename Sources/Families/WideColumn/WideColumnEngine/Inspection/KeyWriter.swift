@@ -1,10 +1,10 @@
 import Storage
 
-/// Stored keys as CQL would show them: `(7):2024-01-01 temperature`.
+/// Formats stored keys in CQL notation: `(7):2024-01-01 temperature`.
 struct KeyWriter {
   let table: TableSchema
 
-  /// For the snapshots of the storage engine.
+  /// The key formatter for the storage engine's views.
   var keyText: KeyText { { text(of: $0) } }
 
   func text(of key: [UInt8]) -> String {
@@ -55,8 +55,8 @@ struct KeyWriter {
       .joined(separator: ",")
   }
 
-  /// What a range delete hides of a partition, in the order of its rows: `all rows`, `row 3`,
-  /// `row 3 tags`, `rows from 3`, `rows before 3`.
+  /// Describes the rows of a partition that a range delete covers, in clustering order: `all rows`,
+  /// `row 3`, `row 3 tags`, `rows from 3`, `rows before 3`.
   func rangeText(_ deletion: RangeDelete, in partition: PartitionKey) -> String {
     let start = partition.prefix.count
     guard deletion.start.count > start else { return "all rows" }
@@ -76,7 +76,7 @@ struct KeyWriter {
     return "row \(row) \(columnText(id, path: []))"
   }
 
-  /// A column with the part of it that a path names.
+  /// Formats a column name, with the element or field that the cell path selects.
   func columnText(_ id: UInt16, path: [UInt8]) -> String {
     guard id != StorageKey.markerID else { return "(row marker)" }
     guard let slot = table.slot(ofID: id) else { return "(dropped)" }

@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// The memtables of all tables: what `\view cql.memtable` draws.
+/// `\view cql.memtable`: the memtables of all tables.
 struct MemtableSnapshot: Snapshot {
   static let tablesShownMax = 12
 
@@ -14,10 +14,10 @@ struct MemtableSnapshot: Snapshot {
   }
 
   var tables: [TableState]
-  /// Cells in all of them.
+  /// The total number of entries in all memtables.
   var entryCount: Int
   var unsyncedRecordCount: Int
-  /// The end of the log that a power cut would leave.
+  /// The end of the synced part of the commit log, which survives a power failure.
   var durableLSN: UInt64
   /// The table that was used last, and the newest writes in its memtable, newest first.
   var currentTable: String?
@@ -49,7 +49,7 @@ struct MemtableSnapshot: Snapshot {
         body: .stack(parts), claim: claim, keys: currentPlace?.keys ?? []))
   }
 
-  /// A loss before a flush.
+  /// Reports unsynced writes if there are any, and otherwise the state of the fullest memtable.
   var claim: Claim? {
     if unsyncedRecordCount > 0 {
       let writes = unsyncedRecordCount == 1 ? "write" : "\(unsyncedRecordCount) writes"

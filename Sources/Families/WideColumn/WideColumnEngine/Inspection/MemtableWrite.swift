@@ -7,11 +7,11 @@ struct MemtableWrite: Equatable, Sendable {
   private static let entryCountMax = 128
 
   var row: String
-  /// `qty=3`.
+  /// The cells as text, such as `qty=3`.
   var cells: [String] = []
-  /// In microseconds.
+  /// The write timestamp, in microseconds.
   var timestamp: Int64
-  /// It wrote only tombstones.
+  /// Whether the statement wrote only tombstones.
   var isDeletion = true
 
   /// The newest writes, newest first. Index entries are left out.
@@ -31,7 +31,7 @@ struct MemtableWrite: Equatable, Sendable {
     return writes
   }
 
-  /// - Returns: also the prefix of the key that identifies the row.
+  /// - Returns: the write, and the key prefix that identifies its row.
   private static func write(of entry: MemtableEntryState, _ writer: KeyWriter)
     -> (MemtableWrite, [UInt8])?
   {

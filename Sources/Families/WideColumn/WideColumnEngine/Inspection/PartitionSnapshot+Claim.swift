@@ -2,7 +2,8 @@ import EngineAPI
 import Storage
 
 extension PartitionSnapshot {
-  /// What is gone comes before what will go, and that before how cells are told apart.
+  /// Reports a fully deleted partition first, then upcoming expiry, then dead cells, and otherwise
+  /// that the highest timestamp wins.
   var claim: Claim? {
     guard let read = place.read else { return nil }
     if cellCount + deletions.count == 0 {
@@ -48,7 +49,7 @@ extension PartitionSnapshot {
 }
 
 extension WideColumnEngine {
-  /// - Parameter text: the key as it was typed.
+  /// - Parameter text: the partition key as the user typed it.
   func partitionSnapshot(
     _ tree: TableTree, _ partition: PartitionKey, text: String
   ) throws(EngineError) -> PartitionSnapshot {

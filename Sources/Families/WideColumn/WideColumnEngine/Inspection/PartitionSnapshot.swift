@@ -1,23 +1,23 @@
 import EngineAPI
 import Storage
 
-/// The cells of one partition as they lie in the tree: what `\view cql.partition` draws.
+/// `\view cql.partition`: the cells of one partition as stored in the LSM tree.
 struct PartitionSnapshot: Snapshot {
-  /// Lines of the drawing.
+  /// The maximum number of lines in the figure.
   static let linesShownMax = 12
 
   struct CellState: Equatable, Sendable {
-    /// The row's clustering values; `static` for the partition's own.
+    /// The row's clustering values, or `static` for the static row.
     var row: String
-    /// With the part of a collection; `·` for the marker that says that there is a row.
+    /// The column name with its collection element, or `·` for the row marker.
     var column: String
-    /// Nil for a tombstone.
+    /// The cell's value; nil for a tombstone.
     var value: String?
-    /// In microseconds.
+    /// The write timestamp, in microseconds.
     var timestamp: Int64
-    /// What is left of the time to live; negative if it is over.
+    /// The remaining TTL; negative if the cell has expired.
     var millisecondsLeft: Int64?
-    /// Until a compaction may drop what is deleted or over; nil for what is neither.
+    /// The time until compaction may purge a tombstone or expired cell; nil for a live cell.
     var graceMilliseconds: Int64?
     var source: String
   }
@@ -25,24 +25,24 @@ struct PartitionSnapshot: Snapshot {
   var table: String
   var key: String
   var token: Int64
-  /// Tombstones of the whole partition, of rows and of ranges.
+  /// Partition, row and range tombstones.
   var deletions: [CellState] = []
   var cells: [CellState] = []
   var cellCount = 0
   var rowCount = 0
   var liveCount = 0
-  /// Tombstones of all kinds, and cells whose time is over.
+  /// The number of tombstones of all kinds and expired cells.
   var deadCount = 0
-  /// Cells under deletions of rows or ranges, which are not shown.
+  /// The number of cells shadowed by row or range tombstones. They are not shown.
   var coveredCount = 0
   var timestampMin = Int64.max
-  /// Until the last of what is dead may be dropped.
+  /// The time until all tombstones and expired cells may be purged.
   var graceMilliseconds: Int64 = 0
-  /// Until the next cell's time is over, and how many go then.
+  /// The time until the next expiry. `nextExpiryCount` cells expire at that time.
   var nextExpiryMilliseconds = Int64.max
   var nextExpiryCount = 0
   var place: ViewPlace
-  /// Deletes only what is older than all that is there.
+  /// A DELETE with a timestamp older than every cell, which therefore removes nothing.
   var lateDelete: String?
 
   func figure() -> Figure {
@@ -71,7 +71,7 @@ struct PartitionSnapshot: Snapshot {
         claim: claim))
   }
 
-  /// Of a living cell its time to live, of a dead one how long it must stay.
+  /// The remaining TTL of a live cell, or the remaining grace period of a dead one.
   private static func time(of cell: CellState) -> String {
     if let grace = cell.graceMilliseconds { return "✝ \(duration(max(0, grace)))" }
     return cell.millisecondsLeft.map(duration) ?? ""

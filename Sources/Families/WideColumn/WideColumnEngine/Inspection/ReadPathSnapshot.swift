@@ -1,9 +1,9 @@
 import EngineAPI
 import Storage
 
-/// What a statement read: `\why`, `\view cql.readpath`, and what TRACING tells.
+/// The read path of a statement, as shown by `\why`, `\view cql.readpath` and TRACING.
 struct ReadPathSnapshot: Snapshot {
-  /// One memtable or sorted table.
+  /// One memtable or SSTable.
   struct SourceState: Equatable, Sendable {
     var name: String
     var verdict: String
@@ -23,14 +23,14 @@ struct ReadPathSnapshot: Snapshot {
   var coveredCount: Int
   var olderVersionCount: Int
   var bloomNegativeCount: Int
-  /// Sorted tables that were not ruled out.
+  /// The number of SSTables that the read could not skip.
   var readTableCount: Int
-  /// What reads the same again; empty if that can't be done.
+  /// Experiment steps that repeat the read; empty if it cannot be repeated.
   var again: [Experiment.Step]
   /// Why the result was empty or an index was not used. Only `\why` computes these.
   var findings: [String] = []
 
-  /// So many blocks fit into the cache for certain.
+  /// The number of blocks that is guaranteed to fit in the block cache.
   private static let cachedBlocksMax = 256
 
   func figure() -> Figure {
@@ -57,7 +57,7 @@ struct ReadPathSnapshot: Snapshot {
         ]), claim: claim))
   }
 
-  /// What can be done about the cost, if anything; else what it was.
+  /// Suggests how to reduce the read's cost if possible, and otherwise reports the cost.
   var claim: Claim? {
     if !again.isEmpty, coveredCount > 0 {
       let cells = counted(coveredCount, "deleted cell")
@@ -94,7 +94,7 @@ struct ReadPathSnapshot: Snapshot {
 }
 
 extension WideColumnEngine {
-  /// Puts a trace into words, looking at the trees as they are now.
+  /// Builds the view from a read trace and the current state of the LSM trees.
   func explain(_ trace: ReadTrace) -> ReadPathSnapshot {
     ReadPathSnapshot(
       table: trace.table, access: trace.accessText, partitionCount: trace.partitionCount,

@@ -1,15 +1,15 @@
 import EngineAPI
 import Storage
 
-/// What opening found on the disk.
+/// The result of commit log recovery at startup.
 struct RecoverySnapshot: Snapshot {
-  /// Records shown: the newest.
+  /// The number of most recent records to show.
   static let recordsShownMax = 8
 
   var log = LogRecovery()
   var tableCount = 0
   var newestRecords: [String] = []
-  /// Tables and counts of cells of the newest records, until their names are known.
+  /// The table IDs and cell counts of the newest records, kept until the table names are known.
   private var newest: [[Part]] = []
 
   private struct Part: Equatable, Sendable {
@@ -23,7 +23,7 @@ struct RecoverySnapshot: Snapshot {
       record.mutation.parts.map { Part(table: $0.table, changeCount: $0.changes.count) })
   }
 
-  /// Puts the newest records into words.
+  /// Formats the newest records with their table names.
   mutating func nameTables(_ tables: [TableSchema]) {
     newestRecords = newest.map { parts in
       parts.map { part in
@@ -44,7 +44,7 @@ struct RecoverySnapshot: Snapshot {
         facts: log.facts, body: .table(table), claim: claim))
   }
 
-  /// Seen once: opening has cut off what it could not read.
+  /// This is only an observation: recovery has already truncated the unreadable tail of the log.
   var claim: Claim? {
     let writes = counted(log.recordCount, "write was", "writes were")
     return Claim(

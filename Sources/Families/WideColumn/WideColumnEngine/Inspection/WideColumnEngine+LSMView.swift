@@ -20,7 +20,7 @@ extension WideColumnEngine {
       subject: "cql:\(tree.table.qualifiedName)", place: place(of: tree),
       memtableSizeBytesMax: CellStore.memtableSizeBytesMax, keyText: writer.keyText)
     for bound in snapshot.keyTexts.keys { snapshot.boundLabels[bound] = writer.rowText(of: bound) }
-    // After a flush or a compaction, the last read says nothing about the SSTables shown.
+    // After a flush or a compaction, the last read's trace no longer matches the SSTables shown.
     if let lastRead, lastRead.tableID == tree.table.id, lastRead.mergeCount == tree.mergeCount {
       snapshot.readSources = readSources(of: lastRead, in: tree)
     }

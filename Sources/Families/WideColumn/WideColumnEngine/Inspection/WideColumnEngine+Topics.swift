@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// What `\view` shows of the cql engine.
+/// The `\view` topics of the cql engine.
 extension WideColumnEngine {
   var topics: [Topic] {
     [
@@ -65,12 +65,12 @@ extension WideColumnEngine {
     }
   }
 
-  /// Writes keys as the schema is now.
+  /// A key formatter that uses the table's current schema.
   func keyWriter(_ tree: TableTree) -> KeyWriter {
     KeyWriter(table: tablesByID[tree.table.id] ?? tree.table)
   }
 
-  /// What filters say of a partition.
+  /// The Bloom filter results for a partition.
   func bloomSnapshot(
     _ tree: TableTree, _ partition: [UInt8], place: ViewPlace? = nil
   ) -> BloomSnapshot {
@@ -82,7 +82,7 @@ extension WideColumnEngine {
   /// The tree of the table that was read or written last.
   var lastUsedTree: TableTree? { store.trees[lastTableID] ?? store.sortedTrees.first }
 
-  /// The tree of a named table; without a name, of the one that was last written or read.
+  /// The tree of the named table, or of the most recently used table if no name is given.
   private func tree(_ arguments: [String], at index: Int) throws(EngineError) -> TableTree {
     guard index < arguments.count else {
       if let lastUsedTree { return lastUsedTree }
@@ -101,7 +101,7 @@ extension WideColumnEngine {
     return found
   }
 
-  /// `KEY [TABLE]`: the values of a composite key stand between commas.
+  /// Parses `KEY [TABLE]`. Commas separate the values of a composite key.
   private func partition(
     _ arguments: [String], _ topic: String
   ) throws(EngineError) -> (TableTree, PartitionKey) {
@@ -113,7 +113,8 @@ extension WideColumnEngine {
     return (tree, try PartitionKey(parsing: text, of: tree.table))
   }
 
-  /// `FILE [BLOCK]`: a file's name, or the number of a table of the last table's tree.
+  /// Parses `FILE [BLOCK]`. FILE is a file name, or the number of an SSTable of the most recently
+  /// used table.
   private func tableSnapshot(_ arguments: [String]) throws(EngineError) -> any Snapshot {
     guard let name = arguments.first else {
       throw EngineError(

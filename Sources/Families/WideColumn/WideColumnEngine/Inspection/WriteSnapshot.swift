@@ -1,15 +1,15 @@
 import DataFormats
 import EngineAPI
 
-/// What a write did: `\why` and TRACING.
+/// The effects of a write, as shown by `\why` and TRACING.
 struct WriteSnapshot: Snapshot {
-  /// What one table got.
+  /// The changes to one table.
   struct TableState: Equatable, Sendable {
     var table: String
-    /// Cells and tombstones of rows.
+    /// The number of cells and cell tombstones written.
     var cellCount: Int
     var deletionCount: Int
-    /// What its indexes add.
+    /// The number of entries added to the table's indexes.
     var indexEntryCount: Int
     var isView: Bool
   }
@@ -17,7 +17,7 @@ struct WriteSnapshot: Snapshot {
   var tables: [TableState]
   var lsn: UInt64
   var isDurable: Bool
-  /// The end of the log that a power cut would leave.
+  /// The end of the synced part of the commit log, which survives a power failure.
   var durableLSN: UInt64
 
   func figure() -> Figure {
@@ -39,7 +39,7 @@ struct WriteSnapshot: Snapshot {
 }
 
 extension WriteSnapshot.TableState {
-  /// `ks.t: 4 cells, 1 deletion, 2 index entries`.
+  /// A summary such as `ks.t: 4 cells, 1 deletion, 2 index entries`.
   var words: String {
     let parts = [
       (cellCount, "cell", "cells"), (deletionCount, "deletion", "deletions"),
@@ -50,11 +50,11 @@ extension WriteSnapshot.TableState {
   }
 }
 
-/// What a statement did that neither reads nor writes rows.
+/// The effect of a schema change or TRUNCATE.
 struct DefinitionSnapshot: Snapshot {
   var statement: String
   var effect: String
-  /// As `system.local` has it; nil if the statement changed no schema.
+  /// The schema version in `system.local`; nil if the statement did not change the schema.
   var schemaVersion: String?
 
   func figure() -> Figure {
@@ -63,7 +63,7 @@ struct DefinitionSnapshot: Snapshot {
     return .tree(FigureTree(statement, children: steps))
   }
 
-  /// A schema is on the disk before the statement is answered.
+  /// A schema change is durable before it is acknowledged.
   var claim: Claim? {
     schemaVersion.map { version in
       Claim(
@@ -74,7 +74,7 @@ struct DefinitionSnapshot: Snapshot {
 }
 
 extension WideColumnEngine {
-  /// - Parameter text: the statement.
+  /// - Parameter text: the statement text.
   func explainDefinition(_ text: String) -> DefinitionSnapshot {
     guard !text.lowercased().hasPrefix("truncate") else {
       return DefinitionSnapshot(

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The coloured parts of a statement as it is typed: also of one that is not finished or wrong.
+/// Syntax highlighting for CQL, including incomplete and invalid statements.
 enum CQLHighlighter {
   static func tokens(in text: String) -> [Token] {
     let bytes = Array(text.utf8)
@@ -17,7 +17,7 @@ enum CQLHighlighter {
     }
   }
 
-  /// What stands between two tokens besides blanks is comments.
+  /// Anything other than whitespace between two tokens is a comment.
   private static func appendComments(
     _ bytes: [UInt8], in gap: Range<Int>, to tokens: inout [Token]
   ) {

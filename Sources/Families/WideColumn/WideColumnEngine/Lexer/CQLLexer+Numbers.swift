@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension CQLLexer {
-  /// Steps over a number: `0xff`, `1h30m`, `1`, `1.5`, `1e-3`. In `1..2` the dots are a range.
+  /// Scans a number: `0xff`, `1h30m`, `1`, `1.5`, `1e-3`. In `1..2`, the dots are a range operator.
   mutating func number() -> CQLToken.Kind {
     if scanner.peek() == UInt8(ascii: "0"), scanner.peek(1) | 0x20 == UInt8(ascii: "x") {
       scanner.advance(by: 2)
@@ -30,7 +30,7 @@ extension CQLLexer {
     return true
   }
 
-  /// Steps over a uuid: 8-4-4-4-12 hexadecimal digits.
+  /// Skips a UUID (8-4-4-4-12 hexadecimal digits) if one is next.
   mutating func skipUUID() -> Bool {
     for index in 0..<36 {
       let isDash = index == 8 || index == 13 || index == 18 || index == 23
@@ -42,7 +42,7 @@ extension CQLLexer {
     return true
   }
 
-  /// Steps over a duration: numbers with units (`1h30m`), or ISO 8601's forms.
+  /// Skips a duration if one is next: numbers with units (`1h30m`), or an ISO 8601 form.
   mutating func skipDuration() -> Bool {
     let start = scanner
     if scanner.peek() == UInt8(ascii: "P") {
@@ -82,7 +82,7 @@ extension CQLLexer {
     }
   }
 
-  /// Steps over `y`, `mo`, `w`, `d`, `h`, `m`, `s`, `ms`, `us`, `µs` or `ns`, in any case.
+  /// Skips `y`, `mo`, `w`, `d`, `h`, `m`, `s`, `ms`, `us`, `µs` or `ns`, ignoring case.
   private mutating func skipDurationUnit() -> Bool {
     let byte = scanner.peek() | 0x20
     let second = scanner.peek(1) | 0x20

@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// CQL text to tokens, pulled one at a time.
+/// Splits CQL text into tokens, one at a time.
 struct CQLLexer {
   var scanner: ByteScanner
 
   init(_ text: [UInt8], at offset: Int = 0) { scanner = ByteScanner(text, at: offset) }
 
-  /// The tokens of a text, the last of kind `end`.
+  /// Tokenizes a whole text. The last token has the kind `end`.
   ///
-  /// The parser looks ahead without bound to tell a type hint from a tuple, so it reads from an
-  /// array: one small value for each token of one statement.
+  /// The parser needs unbounded lookahead to distinguish a type hint from a tuple, so it reads from
+  /// an array that holds all tokens of one statement.
   static func tokens(of text: [UInt8]) -> [CQLToken] {
     var lexer = CQLLexer(text)
     var tokens: [CQLToken] = []
@@ -21,7 +21,7 @@ struct CQLLexer {
     }
   }
 
-  /// The next token, behind blanks and comments.
+  /// Returns the next token, skipping whitespace and comments.
   mutating func next() -> CQLToken {
     if let unclosed = skipBlanks() { return unclosed }
     let start = scanner.offset
@@ -29,8 +29,8 @@ struct CQLLexer {
     return CQLToken(kind: kind, start: start, end: scanner.offset)
   }
 
-  /// Steps over blanks and comments.
-  /// - Returns: a comment that is not closed.
+  /// Skips whitespace and comments.
+  /// - Returns: an `unclosed` token if a comment is unterminated, otherwise nil.
   private mutating func skipBlanks() -> CQLToken? {
     while true {
       scanner.skip(while: ASCII.isSpace)
@@ -48,7 +48,7 @@ struct CQLLexer {
     }
   }
 
-  /// Steps over one token; the scanner is at its first byte.
+  /// Scans one token. The scanner must be at its first byte.
   private mutating func step() -> CQLToken.Kind {
     let byte = scanner.peek()
     if Hexadecimal.isDigit(byte), skipUUID() { return .uuid }
@@ -71,7 +71,7 @@ struct CQLLexer {
     }
   }
 
-  /// Steps over a sign of one or two bytes, or one whole character that is none.
+  /// Scans a one- or two-byte symbol, or one whole character if it is not a valid symbol.
   private mutating func sign() -> CQLToken.Kind {
     let byte = scanner.peek()
     scanner.advance()

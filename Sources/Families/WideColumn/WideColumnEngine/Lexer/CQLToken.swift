@@ -1,22 +1,23 @@
-/// A word, a constant or a sign of a statement: a range of its bytes.
+/// A lexical token: its kind and its byte range in the statement.
 struct CQLToken: Equatable, Sendable {
   enum Kind: UInt8, Equatable, Sendable {
-    /// A keyword or a name without quotes.
+    /// A keyword or an unquoted identifier.
     case word
-    /// `"Name"`
+    /// A quoted identifier: `"Name"`.
     case quotedName
-    /// `'text'` and `$$text$$`
+    /// A string literal: `'text'` or `$$text$$`.
     case string
     case integer, float, uuid, hexadecimal, duration
-    /// `?`
+    /// An anonymous bind marker: `?`.
     case marker
-    /// `:` `.` `,` `(` and their kin; also `!=`, `<=`, `>=`, `+=`, `-=`, `..`
+    /// Punctuation or an operator, such as `:`, `.`, `,`, `(`, `!=`, `<=`, `>=`, `+=`, `-=` or
+    /// `..`.
     case sign
-    /// Behind the last token.
+    /// The end of the input.
     case end
-    /// A text or a comment that is not closed.
+    /// An unterminated string, quoted identifier or comment.
     case unclosed
-    /// A byte that starts nothing.
+    /// A character that cannot start a token.
     case unknown
   }
 

@@ -1,6 +1,6 @@
-/// The words of CQL that have a meaning of their own.
+/// The keywords of CQL.
 enum Keywords {
-  /// Cannot be a name without quotes.
+  /// Keywords that must be quoted to be used as identifiers.
   static let reserved: Set<String> = [
     "ADD", "ALLOW", "ALTER", "AND", "APPLY", "ASC", "AUTHORIZE", "BATCH", "BEGIN", "BY",
     "COLUMNFAMILY", "CREATE", "DELETE", "DESC", "DESCRIBE", "DROP", "ENTRIES", "EXECUTE", "FROM",
@@ -10,7 +10,7 @@ enum Keywords {
     "UPDATE", "USE", "USING", "VIEW", "WHERE", "WITH", "TRUE", "FALSE",
   ]
 
-  /// Have a meaning in their places and may be names elsewhere.
+  /// Keywords that can also be used as unquoted identifiers.
   static let unreserved: Set<String> = [
     "AGGREGATE", "AGGREGATES", "ALL", "ANN", "AS", "ASCII", "BIGINT", "BLOB", "BOOLEAN", "CALLED",
     "CAST", "CLUSTERING", "COMPACT", "CONTAINS", "COUNT", "COUNTER", "CUSTOM", "DATE", "DECIMAL",
@@ -23,6 +23,6 @@ enum Keywords {
     "UNSET", "USER", "USERS", "UUID", "VALUES", "VARCHAR", "VARINT", "VECTOR", "WRITETIME",
   ]
 
-  /// In order, for finding the nearest one.
+  /// All keywords, sorted, for spelling suggestions.
   static let all: [String] = reserved.union(unreserved).sorted()
 }

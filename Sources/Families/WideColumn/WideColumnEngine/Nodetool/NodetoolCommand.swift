@@ -5,7 +5,7 @@ package struct NodetoolCommand {
   package let verb: NodetoolVerb
   /// As in Cassandra, names are case-sensitive.
   package private(set) var arguments: [String] = []
-  /// `repair -pr`
+  /// Whether `repair -pr` was given, which repairs only the primary range.
   package private(set) var isPrimaryOnly = false
 
   /// - Parameter line: the text after the word `nodetool`.
@@ -67,7 +67,7 @@ package struct NodetoolCommand {
       }
       word += rest[..<end]
       rest = rest[(end + 1)...]
-      // As in CQL, a doubled quote stands for one.
+      // As in CQL, a doubled quote is an escaped quote.
       if rest.first == byte { word.append(byte) }
     }
     return String(decoding: word, as: UTF8.self)

@@ -6,12 +6,12 @@ import EngineAPI
 /// accepts it only at the prompt.
 struct ConsistencyClause: Equatable, Sendable {
   var level: Consistency
-  /// Without these bytes, the statement is plain CQL.
+  /// The clause's byte range. Without these bytes, the statement is plain CQL.
   var range: Range<Int>
 }
 
 extension CQLParser {
-  /// The statement of the whole text, which may have a ``ConsistencyClause``.
+  /// Parses the whole text as one statement, which may have a ``ConsistencyClause``.
   func parsedAtPrompt() throws(EngineError) -> ParsedStatement {
     var parser = self
     parser.isAtPrompt = true

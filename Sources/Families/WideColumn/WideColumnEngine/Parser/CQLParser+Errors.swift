@@ -1,18 +1,18 @@
 import EngineAPI
 
 extension CQLParser {
-  /// How many tokens, blanks among them, the quoted piece of the statement has before the one that
-  /// is wrong.
+  /// The number of tokens, counting whitespace, that an error snippet shows before the offending
+  /// token.
   private static let snippetTokenCountBefore = 10
 
-  /// `line 1:7 mismatched input 'foo' expecting K_FROM (SELECT [foo]...)`
+  /// An error such as `line 1:7 mismatched input 'foo' expecting K_FROM (SELECT [foo]...)`.
   func mismatch(expecting expected: String, word: String? = nil) -> EngineError {
     let candidates = word.map { [$0] } ?? (expected == "EOF" ? Keywords.all : [])
     return report("mismatched input '\(shown)' expecting \(expected)", among: candidates)
   }
 
-  /// `line 1:14 no viable alternative at input 'x' (... [x])`
-  /// - Parameter start: the token at which the choice began, if it was before this one.
+  /// An error such as `line 1:14 no viable alternative at input 'x' (... [x])`.
+  /// - Parameter start: the token at which the alternatives began, if it precedes the current one.
   func noViableAlternative(among candidates: [String], start: Int? = nil) -> EngineError {
     report("no viable alternative at input '\(shown)'", among: candidates, start: start)
   }
@@ -27,7 +27,7 @@ extension CQLParser {
     return .syntax("line \(place.line):\(place.column) \(what)", at: span(of: token))
   }
 
-  /// What would have closed a token that runs to the end.
+  /// The expected terminator of an unclosed token, as Cassandra's error message prints it.
   private func closing(_ token: CQLToken) -> String {
     switch text[token.start] {
     case UInt8(ascii: "/"): "'*'"
@@ -58,7 +58,7 @@ extension CQLParser {
     }
   }
 
-  /// The piece of the statement around a token, as Cassandra quotes it: ` (...a = [b]...)`.
+  /// The text around a token, as Cassandra's errors quote it: ` (...a = [b]...)`.
   private func snippet(from offending: Int) -> String {
     let marked = tokens[offending]
     guard marked.kind != .end else { return "" }
@@ -73,7 +73,7 @@ extension CQLParser {
     return String(decoding: piece.filter { $0 != 0x0A }, as: UTF8.self)
   }
 
-  /// Where the quoted piece starts: ten tokens earlier, a run of blanks counting as one.
+  /// The start of the snippet: ten tokens earlier, where a run of whitespace counts as one token.
   private func startOfSnippet(before offending: Int) -> Int {
     var remaining = Self.snippetTokenCountBefore
     var start = tokens[offending].start

@@ -39,7 +39,7 @@ extension CQLParser {
     return .json(text, defaultsToUnset: false)
   }
 
-  /// `USING TIMESTAMP … AND TTL …`, if it stands here.
+  /// Parses an optional `USING TIMESTAMP … AND TTL …`.
   mutating func attributes() throws(EngineError) -> Attributes {
     var attributes = Attributes()
     guard accept("USING") else { return attributes }
@@ -55,7 +55,7 @@ extension CQLParser {
     return attributes
   }
 
-  /// `USING TIMESTAMP …`, if it stands here: for deletions and batches.
+  /// Parses the optional `USING TIMESTAMP …` of a DELETE or a batch.
   private mutating func timestampAttribute() throws(EngineError) -> Attributes {
     guard accept("USING") else { return Attributes() }
     if try acceptConsistency(), !accept("AND") { return Attributes() }
@@ -108,7 +108,7 @@ extension CQLParser {
     return UpdateStatement.Assignment(column: column, change: change)
   }
 
-  /// What follows `column =`: a term, or a sum with the column on one side.
+  /// Parses the right side of `column =`: a term, or a sum with the column on one side.
   private mutating func assignedValue(
     to column: Identifier
   ) throws(EngineError) -> UpdateStatement.Assignment.Change {

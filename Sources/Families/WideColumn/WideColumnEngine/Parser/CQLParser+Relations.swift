@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension CQLParser {
-  /// `a = 1 AND b > 2 …`
+  /// Parses `a = 1 AND b > 2 …`.
   mutating func relations() throws(EngineError) -> [Relation] {
     var relations: [Relation] = []
     repeat { relations.append(try relation()) } while accept("AND")
@@ -42,7 +42,7 @@ extension CQLParser {
       left: .column(column), comparison: comparison, value: value, span: span(from: start))
   }
 
-  /// What follows a column in a WHERE clause.
+  /// Parses the operator and value that follow a column in a WHERE clause.
   private mutating func columnComparison(
     start: Int
   ) throws(EngineError) -> (RelationOperator, RelationValue) {
@@ -65,7 +65,7 @@ extension CQLParser {
     return (sign, .term(try term()))
   }
 
-  /// `(a, b) > (1, 2)`, `(a, b) IN (…)`, or a relation in parentheses.
+  /// Parses `(a, b) > (1, 2)`, `(a, b) IN (…)`, or a parenthesized relation.
   private mutating func relationInParentheses() throws(EngineError) -> Relation {
     let start = token.start
     let opening = position
@@ -88,7 +88,7 @@ extension CQLParser {
     return relation
   }
 
-  /// `(1, 2)`, `()`, `?`
+  /// Parses the right side of IN: `(1, 2)`, `()` or `?`.
   mutating func inValues() throws(EngineError) -> RelationValue {
     if let marker = try marker() { return .marker(marker) }
     guard isAt(sign: "(") else { throw noViableAlternative(among: []) }
@@ -118,7 +118,7 @@ extension CQLParser {
     return sign
   }
 
-  /// What stands behind a modification's WHERE clause.
+  /// Parses the optional IF clause that follows a modification's WHERE clause.
   mutating func modificationCondition() throws(EngineError) -> ModificationCondition {
     guard accept("IF") else { return .none }
     let isColumn =

@@ -44,7 +44,7 @@ extension CQLParser {
     return true
   }
 
-  /// `[IF NOT EXISTS] name ON table USING 'class'`
+  /// Parses `[IF NOT EXISTS] name ON table USING 'class'`.
   private mutating func triggerDefinition() throws(EngineError) -> TriggerStatement {
     let isTolerant = try ifNotExists()
     let name = try identifier()
@@ -123,12 +123,12 @@ extension CQLParser {
     var definition = FunctionDefinition(
       name: try qualifiedName(), replaces: replaces, toleratesExisting: toleratesExisting)
     if !isFunction { definition.aggregate = try aggregate() }
-    // A function is refused whatever the rest says.
+    // The function will be rejected anyway, so skip the rest of the statement.
     position = tokens.count - 1
     return definition
   }
 
-  /// `(int, text) SFUNC f STYPE int`
+  /// Parses an aggregate's signature: `(int, text) SFUNC f STYPE int`.
   private mutating func aggregate() throws(EngineError) -> FunctionDefinition.Aggregate {
     try expect(sign: "(")
     let arguments =
@@ -187,7 +187,7 @@ extension CQLParser {
       name: name, toleratesAbsence: toleratesAbsence, isChangeTolerant: isTolerant, change: change)
   }
 
-  /// `a TO b AND c TO d`
+  /// Parses `a TO b AND c TO d`.
   mutating func renamings() throws(EngineError) -> [Renaming] {
     var renamings: [Renaming] = []
     repeat {

@@ -20,7 +20,8 @@ extension CQLParser {
     return statement
   }
 
-  /// Whether the word before was a modifier and not a column: something selectable follows.
+  /// Whether a selector starts at this token, which makes the preceding word a modifier instead of
+  /// a column.
   private func isAtSelectorStart(ahead distance: Int) -> Bool {
     switch token(ahead: distance).kind {
     case .word: !isAt("FROM", ahead: distance) && !isAt("AS", ahead: distance)
@@ -67,7 +68,7 @@ extension CQLParser {
     return SelectStatement.Ordering(column: column, isDescending: isDescending, nearestTo: vector)
   }
 
-  /// A whole number or a marker: of a limit, a timestamp, a time to live.
+  /// Parses an integer or a bind marker for a limit, timestamp or TTL.
   mutating func number() throws(EngineError) -> Term {
     if let marker = try marker() { return marker }
     let isNumber = token(ahead: isAt(sign: "-") ? 1 : 0).kind == .integer

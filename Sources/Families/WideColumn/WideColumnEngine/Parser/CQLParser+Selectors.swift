@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension CQLParser {
-  /// `*`, or selectors with their aliases.
+  /// Parses `*`, or a list of selectors with optional aliases.
   mutating func selection() throws(EngineError) -> SelectStatement.Selection {
     if accept(sign: "*") { return .all }
     return .items(
@@ -36,7 +36,7 @@ extension CQLParser {
     return Selector(kind: .negation(operand), span: span(from: start))
   }
 
-  /// A selector and what is picked out of it: `.field`, `[element]`, `[from..to]`.
+  /// Parses a selector with its postfix selections: `.field`, `[element]`, `[from..to]`.
   private mutating func selectorWithParts() throws(EngineError) -> Selector {
     let start = token.start
     var selector = try simpleSelector()
@@ -59,7 +59,7 @@ extension CQLParser {
     let from = isAt(sign: "..") ? nil : try term()
     guard accept(sign: "..") else {
       try expect(sign: "]")
-      // Without dots there was a term.
+      // Without `..`, the brackets must contain a term.
       guard let from else { throw noViableAlternative(among: []) }
       return .element(selector, from)
     }
@@ -92,7 +92,7 @@ extension CQLParser {
     return Selector(kind: kind, span: span(from: start))
   }
 
-  /// The calls that are no functions: `count(*)`, `writetime(c)`, `ttl(c)`, `cast(c AS int)`.
+  /// Parses the special forms `count(*)`, `writetime(c)`, `ttl(c)` and `cast(c AS int)`.
   private mutating func specialCall() throws(EngineError) -> Selector.Kind? {
     guard isAt(sign: "(", ahead: 1) else { return nil }
     switch keyword {
@@ -137,7 +137,7 @@ extension CQLParser {
     return selectors
   }
 
-  /// A type hint, a tuple, or (as a tuple of one) a selector in parentheses.
+  /// Parses a type hint, a tuple, or a parenthesized selector, which becomes a one-element tuple.
   private mutating func parenthesisedSelector() throws(EngineError) -> Selector.Kind {
     if let hint = try typeHint() {
       let operand = try nested { (parser) throws(EngineError) in
@@ -154,13 +154,13 @@ extension CQLParser {
     return .tuple(elements)
   }
 
-  /// What a type hint stands in front of: it binds tighter than a field selection.
+  /// Parses the operand of a type hint, which binds more tightly than field selection.
   private mutating func unaryHinted() throws(EngineError) -> Selector {
     isAt(sign: "-") ? try unarySelector() : try simpleSelector()
   }
 
-  /// A user type's value, a map or a set. Keys that are names make it a user type's value, which
-  /// whoever knows the type may take for a map of columns.
+  /// Parses a user type, map or set literal. Identifier keys make it a user type literal, which
+  /// type resolution may reinterpret as a map whose keys are columns.
   private mutating func bracedSelector() throws(EngineError) -> Selector.Kind {
     position += 1
     if accept(sign: "}") { return .set([]) }

@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension CQLParser {
-  /// The words that start a command of cqlsh, which ends with its line.
+  /// The keywords that start a cqlsh command. Such a command ends at the end of the line.
   static let shellWords: Set<String> = [
     "CAPTURE", "CLEAR", "CLS", "CONSISTENCY", "COPY", "DESC", "DESCRIBE", "EXIT", "EXPAND",
     "HELP", "LOGIN", "NODETOOL", "PAGING", "QUIT", "SERIAL", "SHOW", "SOURCE", "TRACING",
@@ -10,10 +10,10 @@ extension CQLParser {
 
   var isShellCommand: Bool { Self.shellWords.contains(keyword) || isQuestion }
 
-  /// `?` alone is HELP.
+  /// Whether the statement starts with `?`, which is an alias for HELP.
   private var isQuestion: Bool { position == 0 && token.kind == .marker }
 
-  /// A command of cqlsh; nil if none stands here.
+  /// Parses a cqlsh command; nil if the statement is not one.
   mutating func shellCommand() throws(EngineError) -> ShellCommand? {
     guard isShellCommand else { return nil }
     let name = isQuestion ? "HELP" : keyword
@@ -49,7 +49,7 @@ extension CQLParser {
     }
   }
 
-  /// The next word in upper case; nil at the end.
+  /// Consumes the next word and returns it in uppercase; nil at the end of the statement.
   private mutating func takeWord() -> String? {
     guard token.kind != .end, !isAt(sign: ";") else { return nil }
     position += 1

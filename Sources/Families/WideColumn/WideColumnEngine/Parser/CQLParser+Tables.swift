@@ -36,7 +36,7 @@ extension CQLParser {
       name: try identifier(), type: try typeName(), isStatic: accept("STATIC"))
   }
 
-  /// `((a, b), c, d)`, behind `PRIMARY KEY`.
+  /// Parses the `((a, b), c, d)` that follows `PRIMARY KEY`.
   mutating func primaryKey() throws(EngineError) -> PrimaryKeyDefinition {
     try expect(sign: "(")
     let partition =
@@ -49,7 +49,7 @@ extension CQLParser {
     return PrimaryKeyDefinition(partition: partition, clustering: clustering)
   }
 
-  /// What stands behind WITH for a table or a view.
+  /// Parses the WITH options of a table or a materialized view.
   mutating func tableOptions() throws(EngineError) -> TableOptions {
     var options = TableOptions()
     repeat {
@@ -109,7 +109,7 @@ extension CQLParser {
     return constant.text
   }
 
-  /// A constant or a word that is not reserved.
+  /// Parses a constant or an unreserved word.
   private mutating func propertyText() throws(EngineError) -> String {
     if let term = constant(), case .constant(let constant) = term.kind { return constant.text }
     return try identifier().text
@@ -150,7 +150,7 @@ extension CQLParser {
       return .rename(try renamings())
     case "WITH":
       position += 1
-      // Neither the clustering order nor the way of storing can be altered.
+      // ALTER TABLE cannot change the clustering order or COMPACT STORAGE.
       return .options(TableOptions(properties: try properties()))
     default: throw noViableAlternative(among: ["ADD", "ALTER", "DROP", "RENAME", "WITH"])
     }
@@ -170,7 +170,7 @@ extension CQLParser {
     return .drop(columns, timestamp: try number())
   }
 
-  /// Behind `CREATE MATERIALIZED`.
+  /// Parses the remainder of a statement after `CREATE MATERIALIZED`.
   mutating func viewDefinition() throws(EngineError) -> ViewDefinition {
     try expect("VIEW")
     let toleratesExisting = try ifNotExists()

@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension CQLParser {
-  /// A term, with its operators: Pratt's method over two levels of precedence.
+  /// Parses a term, using Pratt parsing for the two levels of operator precedence.
   mutating func term() throws(EngineError) -> Term {
     try nested { (parser) throws(EngineError) in try parser.term(bindingAtLeast: 1) }
   }
@@ -10,7 +10,7 @@ extension CQLParser {
     let start = token.start
     var left = try unaryTerm()
     while let (sign, power) = arithmeticSign, power >= minimum {
-      // `c = [1] + c` is for whoever reads the assignment.
+      // In `c = [1] + c`, leave the `+ c` to the assignment parser.
       if sign == .plus, isAtIdentifier(ahead: 1), !isAtCall(ahead: 1) { break }
       try countOperator()
       position += 1
@@ -20,7 +20,7 @@ extension CQLParser {
     return left
   }
 
-  /// The operator that stands here and how tightly it binds.
+  /// The arithmetic operator at the current token, and its binding power.
   var arithmeticSign: (ArithmeticOperator, power: Int)? {
     guard token.kind == .sign, token.range.count == 1 else { return nil }
     switch text[token.start] {
@@ -41,7 +41,7 @@ extension CQLParser {
     return Term(kind: .negation(operand), span: span(from: start))
   }
 
-  /// A constant, with a sign in front of a number; nil if none stands here.
+  /// Parses a constant, including a number's minus sign; nil if no constant is next.
   mutating func constant() -> Term? {
     let start = token.start
     let isNegative = isAt(sign: "-")
@@ -106,7 +106,7 @@ extension CQLParser {
     return Term(kind: kind, span: span(from: start))
   }
 
-  /// `?` or `:name`; nil if none stands here.
+  /// Parses `?` or `:name`; nil if no bind marker is next.
   mutating func marker() throws(EngineError) -> Term? {
     let start = token.start
     if token.kind == .marker {
@@ -121,7 +121,7 @@ extension CQLParser {
     return Term(kind: kind, span: span(from: start))
   }
 
-  /// Terms up to a closing sign, which is read. There may be none.
+  /// Parses zero or more terms and consumes the closing symbol.
   private mutating func terms(before sign: StaticString) throws(EngineError) -> [Term] {
     if accept(sign: sign) { return [] }
     let terms = try list { (parser) throws(EngineError) in try parser.term() }
@@ -129,8 +129,8 @@ extension CQLParser {
     return terms
   }
 
-  /// A type hint or a tuple. One term in parentheses is a tuple of one, which whoever evaluates it
-  /// takes for the term itself where no tuple is wanted.
+  /// Parses a type hint or a tuple. A single parenthesized term becomes a one-element tuple, which
+  /// evaluation unwraps unless a tuple is expected.
   private mutating func parenthesisedTerm() throws(EngineError) -> Term.Kind {
     let opening = position
     if let hint = try typeHint() {
@@ -143,7 +143,7 @@ extension CQLParser {
     return .tuple(terms)
   }
 
-  /// `(type)` in front of what it is a hint for; nil, with the position unchanged, if it is none.
+  /// Parses the `(type)` of a type hint. Returns nil without advancing if there is none.
   mutating func typeHint() throws(EngineError) -> TypeName? {
     let opening = position
     if accept(sign: "("), isAtIdentifier() || isAt("SET") {
@@ -151,15 +151,15 @@ extension CQLParser {
         let name = try typeName()
         if accept(sign: ")"), isAtHinted(name) { return name }
       } catch {
-        // No type, so no hint: what stands in the parentheses is read anew.
+        // This is not a type hint, so backtrack to the opening parenthesis.
       }
     }
     position = opening
     return nil
   }
 
-  /// Whether something that can have a type hint stands here. After a user type's name, which could
-  /// also be a column's, an operator or an element is more likely.
+  /// Whether the operand of a type hint is next. A user type name could also be a column name, so
+  /// after one, `-` and `[` are read as an operator and an element selection.
   private func isAtHinted(_ name: TypeName) -> Bool {
     let isName: Bool
     if case .user = name.kind { isName = true } else { isName = false }
@@ -176,7 +176,7 @@ extension CQLParser {
     }
   }
 
-  /// A user type's value, a map or a set.
+  /// Parses a user type, map or set literal.
   private mutating func bracedTerm() throws(EngineError) -> Term.Kind {
     position += 1
     if accept(sign: "}") { return .set([]) }
@@ -208,7 +208,7 @@ extension CQLParser {
     return elements
   }
 
-  /// Whether a function's name and `(` stand here.
+  /// Whether a function name and `(` are next.
   var isAtCall: Bool { isAtCall(ahead: 0) }
 
   func isAtCall(ahead distance: Int) -> Bool {

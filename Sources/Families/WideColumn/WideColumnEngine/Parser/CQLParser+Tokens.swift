@@ -3,7 +3,7 @@ import EngineAPI
 extension CQLParser {
   var token: CQLToken { tokens[position] }
 
-  /// The token `distance` behind the next one; the end if there are fewer.
+  /// The token `distance` positions after the next one, or the end token if the input is shorter.
   func token(ahead distance: Int) -> CQLToken {
     tokens[min(position + distance, tokens.count - 1)]
   }
@@ -12,12 +12,12 @@ extension CQLParser {
 
   func span(of token: CQLToken) -> SourceSpan { SourceSpan(token.range) }
 
-  /// From a start to the end of the last token read.
+  /// The span from `start` to the end of the last consumed token.
   func span(from start: Int) -> SourceSpan {
     SourceSpan(start..<max(start, position > 0 ? tokens[position - 1].end : start))
   }
 
-  /// The next token in upper case if it is a word, else an empty text.
+  /// The next token in uppercase if it is a word, otherwise an empty string.
   var keyword: String { keyword(ahead: 0) }
 
   func keyword(ahead distance: Int) -> String {
@@ -26,7 +26,7 @@ extension CQLParser {
     return String(decoding: text[token.range].map(ASCII.uppercased), as: UTF8.self)
   }
 
-  /// Whether a word stands here, in any case.
+  /// Whether the token is the given word, ignoring case.
   func isAt(_ word: StaticString, ahead distance: Int = 0) -> Bool {
     let token = token(ahead: distance)
     return token.kind == .word && ByteScanner(text, at: token.start).isAt(word: word)
@@ -40,7 +40,7 @@ extension CQLParser {
     }
   }
 
-  /// Reads a word if it stands here.
+  /// Consumes the given word if it is next.
   @discardableResult
   mutating func accept(_ word: StaticString) -> Bool {
     guard isAt(word) else { return false }
@@ -63,7 +63,7 @@ extension CQLParser {
     if !accept(sign: sign) { throw mismatch(expecting: "'\(sign)'") }
   }
 
-  /// Whether a name could stand here: quoted, or a word that is not reserved.
+  /// Whether the token is a quoted identifier or an unreserved word.
   func isAtIdentifier(ahead distance: Int = 0) -> Bool {
     let token = token(ahead: distance)
     if token.kind == .quotedName { return token.range.count > 2 }
@@ -75,7 +75,7 @@ extension CQLParser {
     return takeIdentifier()
   }
 
-  /// Reads the next token as a name, whatever it is.
+  /// Consumes the next token as an identifier without checking its kind.
   mutating func takeIdentifier() -> Identifier {
     let token = token
     if token.kind != .end { position += 1 }
@@ -88,7 +88,7 @@ extension CQLParser {
 
   mutating func keyspaceName() throws(EngineError) -> Identifier { asKeyspace(try identifier()) }
 
-  /// Records that a name is a keyspace's. The parser may read a name again after backtracking.
+  /// Records that an identifier names a keyspace. The parser may read it again after backtracking.
   mutating func asKeyspace(_ name: Identifier) -> Identifier {
     if text[name.span.start] == UInt8(ascii: "\""),
       name.span.start > quotedKeyspaces.last?.span.start ?? -1
@@ -98,14 +98,14 @@ extension CQLParser {
     return name
   }
 
-  /// `name` or `keyspace.name`, where a single name may be a keyspace's.
+  /// Parses `name` or `keyspace.name`, where a single name may refer to a keyspace.
   mutating func keyspaceOrQualifiedName() throws(EngineError) -> QualifiedName {
     let name = try qualifiedName()
     if name.keyspace == nil { _ = asKeyspace(Identifier(text: name.name, span: name.span)) }
     return name
   }
 
-  /// `name` or `keyspace.name`
+  /// Parses `name` or `keyspace.name`.
   mutating func qualifiedName() throws(EngineError) -> QualifiedName {
     let first = try identifier()
     guard accept(sign: ".") else {
@@ -117,7 +117,7 @@ extension CQLParser {
       span: SourceSpan(first.span.start..<second.span.end))
   }
 
-  /// `a, b, c`
+  /// Parses a comma-separated list: `a, b, c`.
   mutating func list<Element>(
     of element: (inout CQLParser) throws(EngineError) -> Element
   ) throws(EngineError) -> [Element] {
@@ -126,7 +126,7 @@ extension CQLParser {
     return elements
   }
 
-  /// `(a, b, c)`
+  /// Parses a parenthesized list: `(a, b, c)`.
   mutating func parenthesised<Element>(
     _ element: (inout CQLParser) throws(EngineError) -> Element
   ) throws(EngineError) -> [Element] {
@@ -136,7 +136,7 @@ extension CQLParser {
     return elements
   }
 
-  /// A string constant's text.
+  /// The unquoted content of a string literal.
   func content(ofString token: CQLToken) -> String {
     if text[token.start] == UInt8(ascii: "$") {
       return String(decoding: text[token.start + 2..<token.end - 2], as: UTF8.self)

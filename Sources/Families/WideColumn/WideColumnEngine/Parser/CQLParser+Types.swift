@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension CQLParser {
-  /// A type: `int`, `frozen<list<text>>`, `ks.address`, `'org.example.Type'`.
+  /// Parses a type: `int`, `frozen<list<text>>`, `ks.address`, `'org.example.Type'`.
   mutating func typeName() throws(EngineError) -> TypeName {
     let start = token.start
     let kind = try nested { (parser) throws(EngineError) in try parser.typeKind() }
@@ -32,17 +32,17 @@ extension CQLParser {
     return .user(try userTypeName())
   }
 
-  /// Words that no user type may have as its name.
+  /// Reserved names that a user type cannot have.
   private static let reservedTypeNames = [
     "bitstring", "byte", "complex", "enum", "interval", "macaddr",
   ]
 
-  /// Words that are names elsewhere, but not of a type.
+  /// Keywords that are valid as identifiers but not as type names.
   private static let wordsButTypes: Set<String> = [
     "CAST", "COUNT", "DISTINCT", "JSON", "TTL", "WRITETIME",
   ]
 
-  /// `name` or `keyspace.name` of a user type.
+  /// Parses a user type's name: `name` or `keyspace.name`.
   mutating func userTypeName() throws(EngineError) -> QualifiedName {
     let isQualified = isAt(sign: ".", ahead: 1)
     let last = keyword(ahead: isQualified ? 2 : 0)
@@ -61,8 +61,8 @@ extension CQLParser {
     return name
   }
 
-  /// `<a, b>`
-  /// - Parameter count: how many there must be; nil if any number from 1 will do.
+  /// Parses type arguments: `<a, b>`.
+  /// - Parameter count: the required number of arguments; nil for one or more.
   private mutating func typeArguments(_ count: Int?) throws(EngineError) -> [TypeName] {
     position += 1
     try expect(sign: "<")
@@ -76,7 +76,7 @@ extension CQLParser {
     return arguments
   }
 
-  /// `vector<float, 3>`
+  /// Parses `vector<float, 3>`.
   private mutating func vectorType() throws(EngineError) -> TypeName.Kind {
     position += 2
     let element = try typeName()

@@ -1,23 +1,26 @@
 import EngineAPI
 
-/// CQL text to statements, by recursive descent.
+/// A recursive descent parser for CQL.
 ///
-/// Invariants: 1. Every method either moves forward or throws. 2. The tree is never deeper than
-/// ``nestingMax`` plus ``operatorCountMax``, so neither building nor walking nor freeing it can run
-/// out of stack. 3. Every error has a place in the text.
+/// **Invariants**
+/// 1. Every method either advances or throws.
+/// 2. The syntax tree is never deeper than ``nestingMax`` plus ``operatorCountMax``, so building,
+///    walking or freeing it cannot overflow the stack.
+/// 3. Every error has a source position.
 ///
-/// **Source:** the grammar of Cassandra 4.0 (`Parser.g`), as its documentation gives it, and the
-/// commands of cqlsh. **Differs from the source:** parentheses group terms; a reserved word is told
-/// by its name where ANTLR would tell a state of its automaton.
+/// **Source:** the grammar of Cassandra 4.0 (`Parser.g`) as given in its documentation, and the
+/// commands of cqlsh. **Differs from the source:** parentheses group terms, and an error names the
+/// reserved word where ANTLR would report an automaton state.
 struct CQLParser {
-  /// Brackets in brackets, calls in calls, types in types.
+  /// The maximum nesting depth of brackets, calls and types.
   static let nestingMax = 128
-  /// Operators, field and element selections of a statement: each may deepen the tree by one.
+  /// The maximum number of operators and field or element selections in a statement. Each can
+  /// deepen the tree by one level.
   static let operatorCountMax = 1_000
 
   let text: [UInt8]
   let tokens: [CQLToken]
-  /// Of the token to be read next.
+  /// The index of the next token to read.
   var position = 0
   var markers: [String?] = []
   /// The quoted names read so far that name a keyspace.
@@ -33,18 +36,18 @@ struct CQLParser {
     tokens = CQLLexer.tokens(of: text)
   }
 
-  /// Reads one statement, with or without its `;`.
-  /// - Throws: `SyntaxException` in Cassandra's words, with the place.
+  /// Parses one statement, with an optional trailing `;`.
+  /// - Throws: `SyntaxException` with Cassandra's message and the source position.
   static func parse(_ text: Span<UInt8>) throws(EngineError) -> ParsedStatement {
     try parse(text.withUnsafeBufferPointer { Array($0) })
   }
 
-  /// As ``parse(_:)-(Span<UInt8>)``.
+  /// Like ``parse(_:)-(Span<UInt8>)``, for an array.
   static func parse(_ text: [UInt8]) throws(EngineError) -> ParsedStatement {
     try CQLParser(text).parsed()
   }
 
-  /// The statement of the whole text.
+  /// Parses the whole text as one statement.
   func parsed() throws(EngineError) -> ParsedStatement {
     var parser = self
     if let broken = parser.tokens.first(where: { $0.kind == .unclosed || $0.kind == .unknown }),
@@ -64,7 +67,7 @@ struct CQLParser {
       consistency: parser.consistency)
   }
 
-  /// Goes one level down, bounded.
+  /// Runs `body` one nesting level deeper, enforcing ``nestingMax``.
   mutating func nested<Result>(
     _ body: (inout CQLParser) throws(EngineError) -> Result
   ) throws(EngineError) -> Result {
@@ -77,7 +80,7 @@ struct CQLParser {
     return try body(&self)
   }
 
-  /// Counts an operator, bounded.
+  /// Counts an operator, enforcing ``operatorCountMax``.
   mutating func countOperator() throws(EngineError) {
     operatorCount += 1
     guard operatorCount <= Self.operatorCountMax else {
@@ -110,20 +113,20 @@ struct CQLParser {
     }
   }
 
-  /// What a statement can start with.
+  /// The keywords that can start a statement.
   static let statementWords = [
     "ALTER", "BEGIN", "CONSISTENCY", "CREATE", "DELETE", "DESCRIBE", "DROP", "EXIT", "EXPAND",
     "GRANT", "HELP", "INSERT", "LIST", "PAGING", "REVOKE", "SELECT", "SERIAL", "SHOW", "TRACING",
     "TRUNCATE", "UPDATE", "USE",
   ]
 
-  /// A statement about roles: the rest of its text is not read.
+  /// Accepts a role or permission statement without parsing the rest of its text.
   mutating func authorization(_ name: String) -> Statement {
     position = tokens.count - 1
     return .authorization(name)
   }
 
-  /// A statement that is known and not carried out: the rest of its text is not read.
+  /// Accepts a recognized but unsupported statement without parsing the rest of its text.
   mutating func unsupported(_ name: String) -> Statement {
     let start = token.start
     position = tokens.count - 1

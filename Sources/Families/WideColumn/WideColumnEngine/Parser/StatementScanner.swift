@@ -1,14 +1,14 @@
 import EngineAPI
 
 extension CQLParser {
-  /// Finds where the first statement of a text ends: see ``Session/extent(of:isAtEnd:)``.
+  /// Finds the end of the first statement in a text. See ``Session/extent(of:isAtEnd:)``.
   static func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent {
     StatementScanner(text.withUnsafeBufferPointer { Array($0) }).extent(isAtEnd: isAtEnd)
   }
 }
 
-/// Finds ends of statements: `;` outside of texts, comments and batches, or the end of the line for
-/// a command of cqlsh.
+/// Finds the end of a statement: a `;` outside strings, comments and batches, or the end of the
+/// line for a cqlsh command.
 struct StatementScanner {
   let text: [UInt8]
 
@@ -48,11 +48,11 @@ struct StatementScanner {
     if token.kind == .marker { return true }
     guard token.kind == .word else { return false }
     let word = String(decoding: text[token.range].map(ASCII.uppercased), as: UTF8.self)
-    // COPY has so many options that it may take several lines.
+    // COPY can span several lines because it has many options.
     return CQLParser.shellWords.contains(word) && word != "COPY"
   }
 
-  /// A command ends with its line or with a `;` outside of quotes in it.
+  /// A cqlsh command ends at a newline or at an unquoted `;`.
   private func endOfLine(from start: Int, isAtEnd: Bool) -> StatementExtent {
     var quote: UInt8?
     for index in start..<text.count {

@@ -1,11 +1,11 @@
 import EngineAPI
 import Storage
 
-/// One value with the time of its writing: the least that can be written, deleted or expire.
+/// A value and its write timestamp: the smallest unit that can be written, deleted or expired.
 struct Cell: Equatable, Sendable {
-  /// In microseconds since 1970, unless the writer said otherwise.
+  /// The write timestamp: microseconds since 1970, unless the client supplied its own.
   var timestamp: Int64
-  /// Nil if the cell stays.
+  /// Nil if the cell never expires.
   var expiry: Expiry?
   var value: [UInt8]
   /// The row's clustering values as they were written, followed by the element of a set or the key
@@ -14,18 +14,18 @@ struct Cell: Equatable, Sendable {
 
   /// The flags in the header of a stored cell.
   enum Flag {
-    /// The value is preceded by ``Cell/exactKey`` as a list, and by the size of that in 4 bytes.
+    /// The value is prefixed with ``Cell/exactKey``, serialized as a list with a 4-byte length.
     static let hasExactKey: UInt8 = 1
     /// In a materialized view: the value is the whole stored cell of the base table.
     static let wrapsBaseCell: UInt8 = 2
   }
 
-  /// When a cell goes, and what was said of it.
+  /// A cell's expiration time and its original TTL.
   struct Expiry: Equatable, Sendable {
     var atMilliseconds: Int64
     var timeToLiveSeconds: Int32
 
-    /// What `TTL(c)` answers: whole seconds, begun ones too.
+    /// The result of `TTL(c)`: the remaining seconds, rounded up.
     func remainingSeconds(at now: Int64) -> Int32 {
       Int32(clamping: max(0, (atMilliseconds - now + 999) / 1000))
     }
@@ -38,7 +38,7 @@ struct Cell: Equatable, Sendable {
     self.exactKey = exactKey
   }
 
-  /// Reads a stored cell; nil for a tombstone, an expired cell, or bytes that are no cell.
+  /// Decodes a stored cell; nil for a tombstone, an expired cell or malformed bytes.
   init?(stored bytes: [UInt8], at now: Int64) {
     guard let header = StoredCell.Header(bytes), !header.isDead(atMilliseconds: now) else {
       return nil
@@ -68,10 +68,10 @@ struct Cell: Equatable, Sendable {
     self = cell
   }
 
-  /// When it expires, in milliseconds; the greatest value if it never does.
+  /// The expiration time in milliseconds; `Int64.max` if the cell never expires.
   var endMilliseconds: Int64 { expiry?.atMilliseconds ?? .max }
 
-  /// The cell as it is stored.
+  /// The cell in its storage encoding.
   var stored: [UInt8] {
     guard !exactKey.isEmpty else { return stored(value, flags: 0) }
     let prefix = Composite.value(ofFields: [Composite.value(ofElements: exactKey)])
@@ -88,22 +88,22 @@ struct Cell: Equatable, Sendable {
     return StoredCell.bytes(kind ?? .live, timestamp: timestamp, flags: flags, value: value)
   }
 
-  /// A deletion as it is stored.
+  /// Encodes a cell tombstone.
   static func tombstone(timestamp: Int64, at now: Int64) -> [UInt8] {
     StoredCell.bytes(.tombstone(deletedAtMilliseconds: now), timestamp: timestamp)
   }
 }
 
-/// What a row holds of one column.
+/// The cells of one column in a row.
 enum ColumnContents: Equatable, Sendable {
   case absent
   case simple(Cell)
-  /// A collection or a user type whose parts are cells of their own, in the order of their paths.
+  /// A multi-cell collection or user type, with its cells in path order.
   case elements([Element])
 
-  /// One part: an element of a list or a set, an entry of a map, a field.
+  /// One cell of a multi-cell column: a list or set element, a map entry or a field.
   struct Element: Equatable, Sendable {
-    /// What tells it from the other parts, in the stored form (``CellPath``).
+    /// The encoded ``CellPath`` that identifies the cell within its column.
     var path: [UInt8]
     var cell: Cell
 
@@ -111,7 +111,7 @@ enum ColumnContents: Equatable, Sendable {
     func key(of type: CQLType) -> [UInt8] { cell.exactKey.last ?? CellPath.value(of: path, type) }
   }
 
-  /// A simple cell has an empty path.
+  /// The column's cells. A simple cell has an empty path.
   var parts: [Element] {
     switch self {
     case .absent: []
@@ -120,7 +120,7 @@ enum ColumnContents: Equatable, Sendable {
     }
   }
 
-  /// The column's value as one; nil if there is none.
+  /// The column's whole serialized value; nil if the column is null.
   func value(of type: CQLType) -> [UInt8]? {
     switch self {
     case .absent: nil
@@ -129,7 +129,7 @@ enum ColumnContents: Equatable, Sendable {
     }
   }
 
-  /// Of the newest cell.
+  /// The timestamp of the newest cell.
   var timestamp: Int64? {
     switch self {
     case .absent: nil

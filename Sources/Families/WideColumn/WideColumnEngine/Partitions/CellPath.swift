@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// The end of a stored key: which part of a collection or a user type a cell is.
+/// The suffix of a stored key that identifies a cell within a collection or user type.
 ///
 /// | type | path | the cell's value |
 /// | --- | --- | --- |
 /// | set | the element, in its ordered form | none |
 /// | map | the key, in its ordered form | the value |
-/// | list | 8 bytes of time, 4 of place: see ``ListStamp`` | the element |
-/// | user type | the field's place, 2 bytes | the field |
+/// | list | 8-byte time and 4-byte index: see ``ListStamp`` | the element |
+/// | user type | the field's index, 2 bytes | the field |
 enum CellPath {
   static func element(_ value: [UInt8], of type: CQLType) -> [UInt8] {
     var path: [UInt8] = []
@@ -28,7 +28,7 @@ enum CellPath {
     [UInt8(truncatingIfNeeded: index >> 8), UInt8(truncatingIfNeeded: index)]
   }
 
-  /// What ``element(_:of:)`` was given.
+  /// Decodes a path. This is the inverse of ``element(_:of:)``.
   static func value(of path: [UInt8], _ type: CQLType) -> [UInt8] {
     var offset = 0
     return type.readOrdered(path[...], isDescending: false, at: &offset) ?? []
@@ -38,7 +38,7 @@ enum CellPath {
     path.count == 2 ? Int(path[0]) << 8 | Int(path[1]) : 0
   }
 
-  /// A whole value of its parts. `elements` is not empty.
+  /// Assembles a serialized value from its cells. `elements` must not be empty.
   static func value(of elements: [ColumnContents.Element], _ type: CQLType) -> [UInt8] {
     switch type {
     case .list: return Composite.value(ofElements: elements.map(\.cell.value))
@@ -58,8 +58,9 @@ enum CellPath {
     }
   }
 
-  /// The parts of a whole value, with their paths, and the keys that those of a set or map encode.
-  /// - Parameter stamp: gives the elements of a list their places.
+  /// Splits a serialized value into cells, each with its path and, for a set or map, the key that
+  /// the path encodes.
+  /// - Parameter stamp: generates the paths of list elements.
   static func parts(
     of value: [UInt8], _ type: CQLType, stamp: ListStamp
   ) -> [(path: [UInt8], key: [UInt8]?, value: [UInt8])] {
@@ -82,18 +83,18 @@ enum CellPath {
   }
 }
 
-/// The time that gives new elements of a list their place: what is added later stands further back
-/// or, when it is prepended, further in front.
+/// The timestamp that orders new list elements. Later appends sort toward the end of the list, and
+/// later prepends toward the front.
 ///
-/// **Source:** Cassandra's `Lists`, where a timeuuid does this. **Differs:** no node is part of it,
-/// since one engine gives out all of them.
+/// **Source:** Cassandra's `Lists`, which uses a timeuuid. **Differs:** there is no node ID,
+/// because a single engine generates all stamps.
 struct ListStamp: Equatable, Sendable {
-  /// In microseconds; every statement that touches a list gets a later one.
+  /// The time in microseconds. It increases with every statement that modifies a list.
   var microseconds: Int64
-  /// Elements that are put in front get the reversed time.
+  /// Whether the elements are prepended, in which case the time is negated.
   var isPrepending = false
 
-  /// Of the element that is the `index`th of those added together.
+  /// The cell path of the element at `index` among those added together.
   func path(at index: Int) -> [UInt8] {
     var path: [UInt8] = []
     OrderedEncoding.append(isPrepending ? -microseconds : microseconds, to: &path)

@@ -1,12 +1,12 @@
-/// One row as it is stored: its clustering values, its marker, what each column holds.
+/// A stored row: its clustering values, its row marker and the cells of each column.
 struct Row: Equatable, Sendable {
-  /// One for each clustering column; none in a static row.
+  /// One value for each clustering column; empty for the static row.
   var clustering: [[UInt8]]
-  /// Written by INSERT: a row with one is there even if all its columns are null.
+  /// The row marker that INSERT writes. It keeps the row alive even if all of its columns are null.
   var marker: Cell?
-  /// By slot, from ``TableSchema/firstValueSlot`` on.
+  /// The non-key columns, indexed by slot minus ``TableSchema/firstValueSlot``.
   var columns: [ColumnContents]
-  /// The clustering values come from the first cell that has a ``Cell/exactKey``.
+  /// Whether `clustering` has been taken from the first cell that has a ``Cell/exactKey``.
   private var hasExactClustering = false
 
   init(clustering: [[UInt8]], table: TableSchema) {
@@ -15,10 +15,10 @@ struct Row: Equatable, Sendable {
       repeating: .absent, count: table.columns.count - table.firstValueSlot)
   }
 
-  /// Nothing live is left of it.
+  /// Whether the row has no live cells.
   var isEmpty: Bool { marker == nil && columns.allSatisfy { $0 == .absent } }
 
-  /// Adds a live cell. Cells of one column come in the order of their paths, or in its reverse.
+  /// Adds a live cell. A column's cells must arrive in path order or in reverse path order.
   mutating func add(
     _ cell: Cell, path: [UInt8], columnID: UInt16, of table: TableSchema, isReversed: Bool
   ) {
@@ -46,7 +46,7 @@ struct Row: Equatable, Sendable {
     columns[index] = .elements(elements)
   }
 
-  /// Puts the parts of collections in order after they came in reverse.
+  /// Restores the path order of collection cells after a reverse scan.
   mutating func reverseElements() {
     for index in columns.indices {
       if case .elements(let elements) = columns[index] {
@@ -60,14 +60,14 @@ struct Row: Equatable, Sendable {
     return index >= 0 ? columns[index] : .absent
   }
 
-  /// The value of a column that is not part of the key.
+  /// The value of a non-key column.
   func value(ofSlot slot: Int, in table: TableSchema) -> [UInt8]? {
     contents(ofSlot: slot, in: table).value(of: table.columns[slot].type)
   }
 }
 
 extension TableSchema {
-  /// Clustering values in the form that orders them.
+  /// Appends clustering values in their order-preserving encoding.
   func appendClustering(_ values: [[UInt8]], to bytes: inout [UInt8]) {
     for (value, column) in zip(values, clusteringColumns) {
       column.type.appendOrdered(value, isDescending: column.isDescending, to: &bytes)
@@ -85,14 +85,14 @@ extension TableSchema {
     return isNeeded ? clustering + (element.map { [$0.key] } ?? []) : []
   }
 
-  /// What the stored keys of a row begin with.
+  /// The key prefix of all cells in a row.
   func rowPrefix(in partition: [UInt8], clustering: [[UInt8]]) -> [UInt8] {
     var bytes = StorageKey.rows(in: partition)
     appendClustering(clustering, to: &bytes)
     return bytes
   }
 
-  /// Reads clustering values and moves `offset` behind them.
+  /// Decodes clustering values and advances `offset` past them.
   func readClustering(_ key: [UInt8], at offset: inout Int) -> [[UInt8]]? {
     var values: [[UInt8]] = []
     values.reserveCapacity(clusteringCount)

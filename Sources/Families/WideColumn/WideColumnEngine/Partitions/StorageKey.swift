@@ -1,26 +1,26 @@
 import EngineAPI
 
-/// The keys under which a table's cells lie in its tree.
+/// The key layout of a table's cells in its LSM tree.
 ///
 ///     10 │ token 8 │ partition key │ 00 │ column 2 │ path            a static column
-///     10 │ token 8 │ partition key │ 01 │ clustering … │ 0000        the marker of a row
+///     10 │ token 8 │ partition key │ 01 │ clustering … │ 0000        a row marker
 ///     10 │ token 8 │ partition key │ 01 │ clustering … │ column 2 │ path
-///     20 │ index 2 │ value │ token 8 │ partition key │ 01 │ clustering …   an entry of an index
+///     20 │ index 2 │ value │ token 8 │ partition key │ 01 │ clustering …   an index entry
 ///
-/// The token is big-endian with the sign bit flipped, the partition key is closed as in
-/// `OrderedEncoding`, each clustering value stands in the ordered form of its type (reversed where
-/// the order is DESC). So the order of keys is the order in which CQL shows rows.
+/// The token is big-endian with the sign bit flipped, the partition key is terminated as in
+/// `OrderedEncoding`, and each clustering value uses its type's order-preserving encoding (inverted
+/// for DESC). Keys therefore sort in CQL's row order.
 enum StorageKey {
   static let dataSection: UInt8 = 0x10
   static let indexSection: UInt8 = 0x20
   static let staticKind: UInt8 = 0
   static let rowKind: UInt8 = 1
-  /// The section and the token: what bloom filters are built over.
+  /// The length of the key prefix that Bloom filters hash: the section byte and the token.
   static let filterSizeBytes = 9
-  /// Stands in a column's place in the marker of a row.
+  /// The column ID reserved for the row marker.
   static let markerID: UInt16 = 0
 
-  /// What all keys of a partition begin with.
+  /// The key prefix of a partition.
   static func partition(token: Int64, key: [UInt8]) -> [UInt8] {
     var bytes: [UInt8] = []
     bytes.reserveCapacity(key.count + 16)
@@ -34,14 +34,14 @@ enum StorageKey {
     OrderedEncoding.append(key, to: &bytes)
   }
 
-  /// The first key that could belong to a token.
+  /// The smallest possible key with the given token.
   static func lowerBound(ofToken token: Int64) -> [UInt8] {
     var bytes = [dataSection]
     OrderedEncoding.append(token, to: &bytes)
     return bytes
   }
 
-  /// The first key behind all that begin with some bytes.
+  /// The smallest key that sorts after all keys with the given prefix.
   static func successor(of prefix: [UInt8]) -> [UInt8] {
     ByteSearch.upperBound(ofPrefix: prefix) ?? [0xFF]
   }
@@ -58,13 +58,13 @@ enum StorageKey {
     return bytes
   }
 
-  /// What the keys of a partition's static columns begin with.
+  /// The key prefix of a partition's static columns.
   static func staticRow(in partition: [UInt8]) -> [UInt8] { partition + [staticKind] }
 
-  /// What the keys of all rows of a partition begin with.
+  /// The key prefix of all rows in a partition.
   static func rows(in partition: [UInt8]) -> [UInt8] { partition + [rowKind] }
 
-  /// What the keys of an index begin with.
+  /// The key prefix of all entries in an index.
   static func index(_ id: UInt16) -> [UInt8] {
     var bytes = [indexSection]
     appendColumn(id, to: &bytes)
@@ -72,7 +72,7 @@ enum StorageKey {
   }
 }
 
-/// Keys from the first of some to the last of them: `lower ..< upper`.
+/// A half-open range of keys: `lower ..< upper`.
 package struct KeyRange: Equatable, Sendable {
   package var lower: [UInt8]
   package var upper: [UInt8]
@@ -82,7 +82,7 @@ package struct KeyRange: Equatable, Sendable {
     self.upper = upper
   }
 
-  /// All keys that begin with some bytes.
+  /// The range of all keys with the given prefix.
   package init(prefix: [UInt8]) {
     lower = prefix
     upper = StorageKey.successor(of: prefix)
@@ -98,7 +98,7 @@ package struct KeyRange: Equatable, Sendable {
     lower.lexicographicallyPrecedes(other.upper) && other.lower.lexicographicallyPrecedes(upper)
   }
 
-  /// Ranges in order, without overlaps, that hold the same keys.
+  /// Sorts ranges and merges those that overlap.
   static func merged(_ ranges: [KeyRange]) -> [KeyRange] {
     var result: [KeyRange] = []
     for range in ranges.filter({ !$0.isEmpty }).sorted(by: precedes) {
@@ -117,7 +117,7 @@ package struct KeyRange: Equatable, Sendable {
     a.lower.lexicographicallyPrecedes(b.lower)
   }
 
-  /// The keys that are in some range of both lists.
+  /// The intersection of two lists of ranges.
   package static func intersection(_ a: [KeyRange], _ b: [KeyRange]) -> [KeyRange] {
     var result: [KeyRange] = []
     for first in a {
@@ -134,11 +134,12 @@ package struct KeyRange: Equatable, Sendable {
   }
 }
 
-/// A partition's key in its three forms.
+/// A partition key as column values, serialized bytes and a token.
 struct PartitionKey: Equatable, Sendable {
-  /// One for each partition column.
+  /// One value for each partition key column.
   var values: [[UInt8]]
-  /// What is hashed, and what tells partitions of one token apart.
+  /// The serialized key. It is hashed to the token, and distinguishes partitions with the same
+  /// token.
   var bytes: [UInt8]
   var token: Int64
 
@@ -148,17 +149,17 @@ struct PartitionKey: Equatable, Sendable {
     token = Murmur3.token(of: bytes)
   }
 
-  /// The key of values that a statement gives.
-  /// - Throws: `InvalidRequestException` if it is longer than a key can be.
+  /// Creates a key from a statement's values.
+  /// - Throws: `InvalidRequestException` if the key is too long.
   init(checked values: [[UInt8]]) throws(EngineError) {
-    // Each of several values is framed by its size in two bytes and a zero.
+    // Each component of a composite key adds a 2-byte length and a zero byte.
     let size = values.count == 1 ? values[0].count : values.reduce(0) { $0 + $1.count + 3 }
     guard size <= Int(UInt16.max) else { throw .keyTooLong(size) }
     self.init(values: values)
   }
 
-  /// Reads the key at the beginning of a stored one.
-  /// - Parameter offset: where the token begins; moved behind the partition key.
+  /// Decodes the partition key from a stored key.
+  /// - Parameter offset: the offset of the token; advanced past the partition key.
   init?(stored key: [UInt8], columnCount: Int, at offset: inout Int) {
     guard let token = OrderedEncoding.readSigned(key[...], at: &offset),
       let bytes = OrderedEncoding.readBytes(key[...], at: &offset),
@@ -169,7 +170,7 @@ struct PartitionKey: Equatable, Sendable {
     self.token = token
   }
 
-  /// What all stored keys of the partition begin with.
+  /// The prefix of all stored keys in the partition.
   var prefix: [UInt8] { StorageKey.partition(token: token, key: bytes) }
 
   private static func split(_ bytes: [UInt8], columnCount: Int) -> [[UInt8]]? {
@@ -187,9 +188,9 @@ struct PartitionKey: Equatable, Sendable {
   }
 }
 
-/// The values of a row's clustering columns.
+/// Validation of clustering column values.
 enum ClusteringKey {
-  /// - Throws: `InvalidRequestException` if a value is longer than part of a key can be.
+  /// - Throws: `InvalidRequestException` if the value is too long for a key component.
   static func check(_ value: [UInt8]) throws(EngineError) {
     guard value.count <= Int(UInt16.max) else { throw .keyTooLong(value.count) }
   }

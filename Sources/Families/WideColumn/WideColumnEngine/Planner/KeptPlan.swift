@@ -1,14 +1,16 @@
 import EngineAPI
 
-/// A plan with a gap for each term of its statement, which the next statement of its shape fills.
+/// A cached plan with a placeholder for each term, which later statements of the same shape fill
+/// in.
 ///
 ///     UPDATE t USING TTL ▢ SET n = n + ▢ WHERE k = ▢ AND c > ▢
 ///                        ttl           change 0    slot 0    start of slot 1
 ///
 /// Invariants:
-/// 1. Every term of the statement is a gap, so no value of the first statement is left in a plan.
-/// 2. Gaps are filled in the order in which planning computes their values: errors and random
-///    draws are the same either way.
+/// 1. Every term in the statement is a placeholder, so no value from the first statement leaks into
+///    a later one.
+/// 2. Placeholders are filled in the order in which the planner evaluates terms, so errors and
+///    random values are the same with and without the cache.
 struct KeptPlan {
   private typealias Assignment = UpdateStatement.Assignment
 
@@ -19,16 +21,16 @@ struct KeptPlan {
   }
 
   private struct Gap {
-    /// The term's first token.
+    /// The index of the term's first token.
     let token: Int
     let place: Place
   }
 
   private let plan: Plan
-  /// In the order of the text.
+  /// The placeholders, in source order.
   private let gaps: [Gap]
 
-  /// - Returns: nil if the statement has a term that can't be a gap.
+  /// - Returns: nil if the statement has a term that cannot be a placeholder.
   init?(_ plan: SelectPlan, of statement: SelectStatement, _ parser: CQLParser) {
     guard let relations = Self.terms(of: statement.relations, plan.table),
       statement.perPartitionLimit == nil
@@ -36,7 +38,7 @@ struct KeptPlan {
     self.init(.select(plan), relations + (statement.limit.map { [($0, .limit)] } ?? []), parser)
   }
 
-  /// - Returns: nil if the statement has a condition, or a term that can't be a gap.
+  /// - Returns: nil if the statement is conditional, or has a term that cannot be a placeholder.
   init?(_ plan: ModificationPlan, of modification: Modification, _ parser: CQLParser) {
     guard !plan.condition.isPresent, var terms = Self.terms(of: modification, plan.table) else {
       return nil
@@ -44,7 +46,7 @@ struct KeptPlan {
     if let term = plan.attributes.timeToLive { terms.append((term, .timeToLive)) }
     if let term = plan.attributes.timestamp { terms.append((term, .timestamp)) }
     var bare = plan
-    // The context holds the engine, and the engine holds the plan.
+    // Avoid a retain cycle: the context references the engine, which references the plan.
     bare.context.evaluation.userType = { _, _ in nil }
     bare.context.evaluation.markers = .none
     bare.context.text = []
@@ -108,8 +110,8 @@ struct KeptPlan {
     return terms
   }
 
-  /// The plan of another statement of the shape.
-  /// - Throws: what planning throws for its values.
+  /// Instantiates the plan with the terms of another statement of the same shape.
+  /// - Throws: the errors that planning would throw for these values.
   func filled(from start: CQLParser, _ context: StatementContext) throws(EngineError) -> Plan {
     var parser = start
     switch plan {
@@ -151,7 +153,8 @@ struct KeptPlan {
 }
 
 extension UpdateStatement.Assignment.Change {
-  /// Its term, and how it is made of one; nil if it names a part of a column.
+  /// The change's term, and a function that rebuilds the change from another term; nil if it sets
+  /// an element or a field.
   fileprivate var parts: (Term, (Term) -> Self)? {
     switch self {
     case .set(let term): (term, Self.set)
@@ -169,7 +172,8 @@ extension CQLParser {
     return try term()
   }
 
-  /// Whether a constant or a marker is among some tokens; a named one begins with a colon.
+  /// Whether a token range contains a constant or a bind marker. A named marker starts with a
+  /// colon.
   fileprivate func hasValue(in range: Range<Int>) -> Bool {
     tokens[range].contains { $0.isValue || $0.kind == .sign && text[$0.start] == UInt8(ascii: ":") }
   }

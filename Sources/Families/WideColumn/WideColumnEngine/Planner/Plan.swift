@@ -1,21 +1,21 @@
 import EngineAPI
 
-/// A statement that reads or writes rows, checked.
+/// A validated plan for a statement that reads or writes rows.
 enum Plan {
   case select(SelectPlan)
   case modification(ModificationPlan)
 }
 
-/// Plans, kept and new.
+/// Planning with the plan cache.
 extension WideColumnEngine {
-  /// The plan of a statement that differs from an earlier one in its values alone.
-  /// - Parameter parser: at the statement's beginning.
+  /// The cached plan for a statement that differs from an earlier one only in its values.
+  /// - Parameter parser: positioned at the start of the statement.
   func keptPlan(_ parser: CQLParser, _ context: StatementContext) throws(EngineError) -> Plan? {
     try plans.find(parser, context)?.filled(from: parser, context)
   }
 
-  /// Plans a SELECT, and keeps the plan for statements like it.
-  /// - Parameter parser: at the statement's beginning.
+  /// Plans a SELECT, and caches the plan for statements of the same shape.
+  /// - Parameter parser: positioned at the start of the statement.
   func plan(
     _ statement: SelectStatement, _ parser: CQLParser, _ context: StatementContext
   ) throws(EngineError) -> SelectPlan {
@@ -25,7 +25,7 @@ extension WideColumnEngine {
     return plan
   }
 
-  /// The same for a modification.
+  /// Plans a modification, and caches the plan for statements of the same shape.
   func plan(
     _ modification: Modification, _ parser: CQLParser, _ context: StatementContext
   ) throws(EngineError) -> ModificationPlan {

@@ -1,28 +1,28 @@
 import EngineAPI
 
-/// Plans of statements that came before, by their shapes: their tokens without the constants.
+/// A cache of plans, keyed by statement shape: the tokens without their constant values.
 ///
-///     INSERT INTO t (k, v) VALUES (1, 'a')    parsed, checked, kept
-///     INSERT INTO t (k, v) VALUES (2, 'b')    found: only 2 and 'b' are parsed
+///     INSERT INTO t (k, v) VALUES (1, 'a')    miss: parsed, validated and cached
+///     INSERT INTO t (k, v) VALUES (2, 'b')    hit: only 2 and 'b' are parsed
 ///
-/// A plan holds until the schema changes. No answer tells whether a plan was kept.
+/// A plan is valid until the schema changes. Caching never affects a result.
 struct PlanCache {
-  /// When so many shapes are known, all are forgotten: a client repeats few statements.
+  /// The cache is cleared when it holds this many shapes. Clients usually repeat only a few.
   private static let shapeCountMax = 256
-  /// A longer statement spends its time on its values.
+  /// Longer statements are not cached, since evaluating their values dominates the cost.
   private static let tokenCountMax = 400
 
   private struct Entry {
     let shape: [UInt8]
-    /// Nil if no plan is right for all statements of the shape.
+    /// Nil if statements of this shape cannot share a plan.
     let plan: KeptPlan?
   }
 
-  /// By a hash of their shapes, which is cheaper to make than Swift's.
+  /// Entries keyed by a hash of the shape that is cheaper to compute than Swift's `Hasher`.
   private var entries: [UInt64: Entry] = [:]
-  /// The shape that was read last.
+  /// The most recently computed shape.
   private var shape: [UInt8] = []
-  /// For tests: how often a plan was found.
+  /// The number of cache hits, for tests.
   private(set) var hitCount = 0
 
   mutating func find(_ parser: CQLParser, _ context: StatementContext) -> KeptPlan? {
@@ -41,8 +41,8 @@ struct PlanCache {
 
   mutating func removeAll() { entries.removeAll() }
 
-  /// Reads the shape of a statement, with the keyspace that its names are looked for in.
-  /// - Returns: its hash; nil if no plan is kept for such a statement.
+  /// Computes a statement's shape, which includes the current keyspace.
+  /// - Returns: the shape's hash; nil if the statement cannot be cached.
   private mutating func read(_ parser: CQLParser, _ context: StatementContext) -> UInt64? {
     guard parser.tokens.count <= Self.tokenCountMax else { return nil }
     shape.removeAll(keepingCapacity: true)
@@ -66,7 +66,7 @@ struct PlanCache {
 }
 
 extension CQLToken {
-  /// Whether it is a constant other than a word, or `?`.
+  /// Whether the token is `?` or a constant that is not a keyword.
   var isValue: Bool {
     switch kind {
     case .string, .integer, .float, .uuid, .hexadecimal, .duration, .marker: true

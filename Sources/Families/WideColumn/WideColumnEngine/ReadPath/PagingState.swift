@@ -1,17 +1,17 @@
 import EngineAPI
 
-/// Where a page of a result has ended. Whoever asks for the next one brings it along, so nothing is
-/// kept of a result that nobody may want to see the end of.
+/// The position at which a result page ended. The client sends it with the request for the next
+/// page, so the server keeps no state for an unfinished result.
 ///
 /// | part | bytes |
 /// | --- | --- |
 /// | format: 1 | 1 |
-/// | rows so far, and those of them in the last partition | two varints |
-/// | stored key of the last row, or of its partition if all of that was seen | the rest |
+/// | rows returned in total, and in the last partition | two varints |
+/// | stored key of the last row, or of its partition if that is exhausted | the remainder |
 struct PagingState: Equatable {
   private static let format: UInt8 = 1
 
-  /// Of rows, or of groups where those are counted.
+  /// The number of rows returned so far, or of groups in a grouped query.
   var count: Int
   var partitionCount: Int
   var place: [UInt8]
@@ -20,7 +20,7 @@ struct PagingState: Equatable {
     (self.count, self.partitionCount, self.place) = (count, partitionCount, place)
   }
 
-  /// - Throws: `ProtocolException` if the bytes are none.
+  /// - Throws: `ProtocolException` if the bytes are not a valid paging state.
   init(_ bytes: [UInt8]) throws(EngineError) {
     do throws(RecordFault) {
       self = try RecordReader.read(bytes) { (reader) throws(RecordFault) in
@@ -39,9 +39,9 @@ struct PagingState: Equatable {
   }
 }
 
-/// What is left of the partition in which a page ended.
+/// The unread remainder of the partition in which a page ended.
 struct Resumption {
-  /// What all keys of the partition begin with.
+  /// The partition's key prefix.
   let partition: [UInt8]
   let state: PagingState
   private let isReversed: Bool
@@ -57,7 +57,7 @@ struct Resumption {
 
   var hasSeenAll: Bool { state.place.count == partition.count }
 
-  /// The stored keys of the rows that were not seen.
+  /// The key range of the rows that have not been returned yet.
   var rest: KeyRange {
     isReversed
       ? KeyRange(partition, state.place)

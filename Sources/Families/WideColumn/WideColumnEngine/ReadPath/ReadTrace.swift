@@ -1,33 +1,34 @@
 import EngineAPI
 import Storage
 
-/// What a read touched: shown by `\why`, `cql.readpath` and TRACING. Filled while rows are pulled.
+/// Statistics of one read, for `\why`, `cql.readpath` and TRACING. They accumulate as rows are
+/// fetched.
 final class ReadTrace {
-  /// As typed; nil if it had parameters, as it can't be run again without them.
+  /// The statement text; nil if it had parameters, since it cannot be rerun without them.
   var statement: [UInt8]?
-  /// What the session used.
+  /// The session's current keyspace.
   var keyspace: String?
   var table = ""
-  /// How partitions were found: `1 partition by its key`, `all partitions`, `index v_idx`.
+  /// The access path: `1 partition by its key`, `all partitions`, `index v_idx`.
   var access = ""
   /// The name of the index that found the rows.
   var index: String?
-  /// The read has not reached the last partition that `access` names, as when LIMIT stops it.
+  /// Whether the read stopped before the last partition in `access`, for example because of LIMIT.
   var isPartial = false
   /// The table's ``TableTree/mergeCount`` at the time of the read.
   var mergeCount = 0
   var partitionCount = 0
-  /// Rows put together from cells.
+  /// The number of rows assembled from cells.
   var rowCount = 0
-  /// Rows that a filter left out.
+  /// The number of rows that the filter rejected.
   var filteredCount = 0
   var resultCount = 0
   /// The WHERE clause, from which `\why` explains an empty result or an unused index.
   var restrictions: Restrictions?
-  /// What the store counted.
+  /// The storage engine's read counters.
   var counters = ReadCounters()
   var tableID: UInt32 = 0
-  /// Sorted tables that were not ruled out.
+  /// The numbers of the SSTables that the read could not skip.
   var tableNumbers: Set<UInt64> = []
   /// The prefix of the last partition that was looked up; nil for a scan.
   var lastPartition: [UInt8]?
@@ -43,14 +44,14 @@ extension ReadTrace {
     return "\(planned), stopped after \(counted(partitionCount, "partition"))"
   }
 
-  /// What runs the same statement in another session; empty if that can't be done.
+  /// Experiment steps that rerun the statement in another session; empty if it cannot be rerun.
   var again: [Experiment.Step] {
     guard let statement else { return [] }
     let use = keyspace.map { [Experiment.Step.run("USE \(CQLType.quotedIfNeeded($0));")] } ?? []
     return use + [.run(String(decoding: statement, as: UTF8.self))]
   }
 
-  /// A cursor has done its work.
+  /// Adds the counters of a finished cursor.
   func add(_ cursor: CellCursor) {
     if let iterator = cursor.iterator { add(iterator.counters, iterator.tableNumbers) }
   }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Relations of several columns, and of tokens.
+/// Multi-column and token relations.
 extension RelationReader {
   func tupleRestriction(
     _ relation: Relation, _ names: [Identifier]
@@ -75,7 +75,7 @@ extension RelationReader {
     slots.map { table.columns[$0].name }.joined(separator: ",")
   }
 
-  /// The values of a tuple, one for each column or, in a slice, for the first of them.
+  /// Evaluates a tuple term to one value for each of the given slots.
   private func tupleValues(_ term: Term, _ slots: [Int]) throws(EngineError) -> [[UInt8]?] {
     if case .tuple(let parts) = term.kind {
       guard parts.count == slots.count else {

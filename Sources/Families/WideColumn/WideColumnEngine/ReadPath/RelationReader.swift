@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Turns single relations of a WHERE clause into restrictions.
+/// Converts the individual relations of a WHERE clause to restrictions.
 struct RelationReader {
   let table: TableSchema
   let kind: StatementKind
@@ -16,7 +16,7 @@ struct RelationReader {
     }
   }
 
-  /// `expr(…)` asks an index of a class of its own, and there is none.
+  /// `expr(…)` requires a custom index that supports expressions, and none exists.
   private func expressionRefused(_ name: Identifier) -> EngineError {
     if kind == .update || kind == .delete {
       return .invalidRequest(
@@ -40,7 +40,7 @@ struct RelationReader {
     return slot
   }
 
-  /// A relation in Cassandra's form, however it was typed.
+  /// Formats a relation in Cassandra's canonical form, for error messages.
   func quote(_ relation: Relation) -> String {
     let left: String
     switch relation.left {
@@ -63,7 +63,7 @@ struct RelationReader {
     try term.value(for: receiver, in: context.evaluation)
   }
 
-  // MARK: - One column
+  // MARK: - Single-column relations
 
   private func columnRestriction(
     _ relation: Relation, _ slot: Int
@@ -101,7 +101,7 @@ struct RelationReader {
     }
   }
 
-  /// Refuses comparisons that a column of this type or place can't have.
+  /// Rejects comparisons that the column's type or kind does not allow.
   private func check(_ relation: Relation, _ column: ColumnSchema) throws(EngineError) {
     let comparison = relation.comparison
     if comparison.isSlice, column.type.containsDuration { throw .durationSlice(column.type) }
@@ -143,7 +143,7 @@ struct RelationReader {
     }
   }
 
-  /// What an element of a collection is made for.
+  /// The receiver for a collection's element, key or value.
   private func element(of column: ColumnSchema, isKey: Bool) -> Receiver {
     switch column.type {
     case .list(let element, _), .set(let element, _):
@@ -191,7 +191,7 @@ struct RelationReader {
       kind: .slice(start: isStart ? bound : nil, end: isStart ? nil : bound))
   }
 
-  // MARK: - Entries of maps
+  // MARK: - Map entries
 
   private func entryRestriction(
     _ relation: Relation, _ slot: Int, _ key: Term

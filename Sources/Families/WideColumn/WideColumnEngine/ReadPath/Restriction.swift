@@ -1,16 +1,15 @@
 import EngineAPI
 
-/// What a WHERE clause says of one column, or of several taken together, after its relations have
-/// been put together.
+/// The merged relations of a WHERE clause on one column, or on a tuple of columns.
 struct Restriction {
   /// One end of a slice.
   struct Bound {
-    /// One for each column, from the first on; nil for null.
+    /// One value for each leading column; nil for null.
     var values: [[UInt8]?]
     var isInclusive: Bool
   }
 
-  /// What CONTAINS, CONTAINS KEY and `m[k] = v` ask of a collection.
+  /// The operands of CONTAINS, CONTAINS KEY and `m[k] = v` on a collection.
   struct Containment {
     var values: [[UInt8]?] = []
     var keys: [[UInt8]?] = []
@@ -22,16 +21,16 @@ struct Restriction {
   enum Kind {
     /// One value for each column.
     case equal([[UInt8]?])
-    /// Several of what `equal` has.
+    /// An IN list, in which each alternative has one value per column.
     case oneOf([[[UInt8]?]])
     case slice(start: Bound?, end: Bound?)
     case contains(Containment)
     case isNotNull
   }
 
-  /// Slots of the columns, in the order of the key.
+  /// The slots of the restricted columns, in key order.
   var slots: [Int]
-  /// It was written in parentheses: `(a, b) > (1, 2)`.
+  /// Whether it was written as a multi-column relation: `(a, b) > (1, 2)`.
   var isTuple: Bool
   var kind: Kind
 
@@ -45,8 +44,8 @@ struct Restriction {
 
   var lastSlot: Int { slots[slots.count - 1] }
 
-  /// Puts two restrictions of the same columns together.
-  /// - Throws: `InvalidRequestException` if they can't both be had.
+  /// Merges two restrictions on the same columns.
+  /// - Throws: `InvalidRequestException` if they cannot be combined.
   func merged(with other: Restriction, in table: TableSchema) throws(EngineError) -> Restriction {
     let isTuple = isTuple || other.isTuple
     let names = isTuple ? commonNames(with: other, table) : table.columns[firstSlot].name
@@ -106,17 +105,17 @@ struct Restriction {
   }
 }
 
-/// Restrictions by the columns they are on, in the order of the columns.
+/// A set of restrictions, sorted by column.
 struct RestrictionSet {
-  /// In the order of their first columns; no two have a column in common.
+  /// The restrictions, sorted by their first column. No two share a column.
   private(set) var all: [Restriction] = []
 
   var isEmpty: Bool { all.isEmpty }
 
-  /// How many columns are restricted.
+  /// The number of restricted columns.
   var columnCount: Int { all.reduce(0) { $0 + $1.slots.count } }
 
-  /// Slots of the restricted columns.
+  /// The slots of the restricted columns.
   var slots: [Int] { all.flatMap(\.slots) }
 
   subscript(slot: Int) -> Restriction? { all.first { $0.slots.contains(slot) } }
@@ -133,7 +132,7 @@ struct RestrictionSet {
     all.insert(merged, at: all.firstIndex { $0.firstSlot > merged.firstSlot } ?? all.count)
   }
 
-  /// Compares a column with another value than before.
+  /// Replaces the value that a column is compared with, when a cached plan is reused.
   mutating func put(_ value: [UInt8]?, for slot: Int, _ comparison: RelationOperator) {
     guard let place = all.firstIndex(where: { $0.firstSlot == slot }) else {
       preconditionFailure("only a restricted column gets another value")

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// What is left to be checked row by row.
+/// Builds the row filter.
 extension Restrictions {
-  /// What rows are still to be checked for.
+  /// The conditions that the access path does not enforce, which must be checked on each row.
   func filter() throws(EngineError) -> RowFilter {
     var filter = RowFilter()
     for index in table.indexes where kind.usesIndexes && index.storageAttached?.analyzes == true {

@@ -1,13 +1,13 @@
-/// Restrictions tried on a row at hand, where no tree is searched by them.
+/// Evaluates restrictions against a given row, for callers that do not use them to seek in a tree.
 extension Restrictions {
-  /// Whether a partition is one of those looked for.
+  /// Whether a partition key satisfies the restrictions.
   func allows(_ key: PartitionKey) -> Bool {
     guard token?.contains(key.token) ?? true else { return false }
     let view = RowView(table: table, partition: key, staticRow: nil, row: nil)
     return partition.all.allSatisfy { Self.holds($0, view) }
   }
 
-  /// Whether a row's key is one of those looked for.
+  /// Whether a row's primary key satisfies the restrictions.
   func holdsKey(_ view: RowView) -> Bool {
     (partition.all + clustering.all).allSatisfy { Self.holds($0, view) }
   }

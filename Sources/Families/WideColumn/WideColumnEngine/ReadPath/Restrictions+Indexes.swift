@@ -1,13 +1,13 @@
-/// What statements ask of a WHERE clause, and which index answers it.
+/// Properties of a WHERE clause, and index selection.
 extension Restrictions {
   var hasClusteringRestrictions: Bool { !clustering.isEmpty }
 
-  /// A restriction on a column that belongs to single rows.
+  /// Whether a regular (non-static, non-key) column is restricted.
   var hasRegularRestrictions: Bool {
     values.slots.contains { !table.columns[$0].isStatic }
   }
 
-  /// The columns that are restricted to one value each.
+  /// Whether a key column is restricted to a single value.
   func isRestrictedByEqual(_ slot: Int) -> Bool {
     let restriction = slot < table.partitionCount ? partition[slot] : clustering[slot]
     guard let restriction else { return false }
@@ -24,7 +24,7 @@ extension Restrictions {
     set.all.contains { index(for: $0) != nil }
   }
 
-  /// The index that answers a restriction, with what is to be looked up in it.
+  /// The index that supports a restriction. A storage-attached index is preferred.
   func index(for restriction: Restriction) -> IndexSchema? {
     guard kind.usesIndexes else { return nil }
     let usable = table.indexes.filter { Self.supports($0, restriction, table) }
@@ -51,7 +51,7 @@ extension Restrictions {
     }
   }
 
-  /// The index that finds the rows, and its restriction. Any other is preferred to a range.
+  /// The index used to find rows, and its restriction. A range restriction is the last choice.
   var chosenIndex: (index: IndexSchema, restriction: Restriction)? {
     let all = values.all + clustering.all + partition.all
     for restriction in all.filter({ !$0.isSlice }) + all.filter(\.isSlice) {

@@ -1,9 +1,8 @@
 import EngineAPI
 
-/// Where to look: which partitions, which slices of them.
+/// Computes the partitions and clustering slices to read.
 extension Restrictions {
-  /// The partitions that are named, each once, in the order of their values; nil if partitions
-  /// are to be searched.
+  /// The distinct partition keys that the clause lists, sorted by value; nil if a scan is needed.
   func partitionKeys() throws(EngineError) -> [PartitionKey]? {
     guard partition.columnCount == table.partitionCount else { return nil }
     var rows: [[[UInt8]]] = [[]]
@@ -66,7 +65,7 @@ extension Restrictions {
     return result
   }
 
-  /// The stored keys of the rows that a partition is searched for, in order.
+  /// The sorted key ranges of the rows to read in a partition.
   func rowRanges(in partition: [UInt8]) throws(EngineError) -> [KeyRange] {
     var prefixes = [StorageKey.rows(in: partition)]
     var position = table.partitionCount
@@ -114,10 +113,10 @@ extension Restrictions {
     return bytes
   }
 
-  /// The keys under a prefix that are between two bounds.
+  /// The key ranges under a prefix that fall between two bounds.
   ///
-  /// `(b, c) > (1, 2)` is `b > 1`, or `b = 1` and `c > 2`. Each part is one stretch of keys, also
-  /// where the columns are ordered differently.
+  /// `(b, c) > (1, 2)` means `b > 1`, or `b = 1` and `c > 2`. Each alternative is one contiguous
+  /// key range, even if the columns have different sort directions.
   private func slice(
     _ start: Restriction.Bound?, _ end: Restriction.Bound?, _ slots: [Int], prefix: [UInt8]
   ) throws(EngineError) -> [KeyRange] {
@@ -156,7 +155,7 @@ extension Restrictions {
     return KeyRange.merged(ranges)
   }
 
-  /// The keys of all partitions that are searched.
+  /// The key range of a partition scan.
   var scannedRange: KeyRange { (token ?? TokenSlice()).range }
 }
 

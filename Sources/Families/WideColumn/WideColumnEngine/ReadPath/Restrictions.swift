@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// A WHERE clause, checked and sorted by what it is good for: finding partitions, finding rows in
-/// them, leaving rows out.
+/// A validated WHERE clause, split into restrictions that select partitions, select rows within a
+/// partition, or filter rows.
 ///
-/// **Source:** Cassandra 4.0, `StatementRestrictions` and its kin: what is refused, and in which
-/// words.
+/// **Source:** Cassandra 4.0, `StatementRestrictions` and related classes, for the validation rules
+/// and error messages.
 struct Restrictions {
   let table: TableSchema
   let kind: StatementKind
@@ -13,18 +13,18 @@ struct Restrictions {
   private(set) var token: TokenSlice?
   private(set) var clustering = RestrictionSet()
   private(set) var values = RestrictionSet()
-  /// Slots that a view's WHERE clause says `IS NOT NULL` of.
+  /// The slots that a materialized view's WHERE clause restricts with `IS NOT NULL`.
   private(set) var notNullSlots: [Int] = []
-  /// More than one partition may be looked at, and not because they are listed.
+  /// Whether the query scans a range of partitions instead of listing their keys.
   private(set) var isKeyRange = false
-  /// The index through which rows are found.
+  /// Whether rows are looked up through a secondary index.
   private(set) var usesIndex = false
   private(set) var filtersPartition = false
   private(set) var filtersClustering = false
   private(set) var filtersValues = false
 
   /// - Parameters:
-  ///   - selectsOnlyStatic: nothing but static columns is read or written.
+  ///   - selectsOnlyStatic: whether the statement reads or writes only static columns.
   init(
     _ relations: [Relation], table: TableSchema, kind: StatementKind,
     selectsOnlyStatic: Bool = false, allowsFiltering: Bool = false, context: StatementContext
@@ -45,7 +45,7 @@ struct Restrictions {
     try checkValues(hasIndex: hasIndex, selectsOnlyStatic: selectsOnlyStatic)
   }
 
-  /// The key of an INSERT.
+  /// Creates the restrictions for the primary key of an INSERT.
   init(
     keys: [(slot: Int, value: [UInt8]?)], table: TableSchema, selectsOnlyStatic: Bool,
     context: StatementContext
@@ -110,7 +110,7 @@ struct Restrictions {
     }
   }
 
-  /// Compares a column with another term than before; see ``KeptPlan``.
+  /// Replaces the term that a column is compared with. See ``CachedPlan``.
   mutating func put(
     _ term: Term, for slot: Int, _ comparison: RelationOperator, _ context: StatementContext
   ) throws(EngineError) {
@@ -130,17 +130,17 @@ struct Restrictions {
     slots.map(name).joined(separator: ", ")
   }
 
-  // MARK: - What is allowed
+  // MARK: - Validation
 
   private var hasAllPartitionColumns: Bool { partition.columnCount == table.partitionCount }
 
-  /// Restrictions on the partition key that do not name partitions.
+  /// Whether the partition key restrictions fail to identify specific partitions.
   private var partitionNeedsFiltering: Bool {
     guard !partition.isEmpty else { return false }
     return !hasAllPartitionColumns || partition.all.contains { $0.isSlice || $0.isContainment }
   }
 
-  /// Restrictions on the clustering key that no slice of a partition answers.
+  /// Whether the clustering restrictions cannot be expressed as slices of a partition.
   private var clusteringNeedsFiltering: Bool {
     var position = table.partitionCount
     for restriction in clustering.all {
@@ -259,7 +259,7 @@ struct Restrictions {
     }
   }
 
-  /// Refuses what would have to look at rows that it then leaves out.
+  /// Rejects a query that needs filtering but lacks ALLOW FILTERING.
   func checkFiltering() throws(EngineError) {
     guard !allowsFiltering, isKeyRange || usesIndex else { return }
     if usesIndex, filtered.allSatisfy(isStorageAttached) { return }

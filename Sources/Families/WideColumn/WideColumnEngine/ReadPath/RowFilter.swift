@@ -1,4 +1,4 @@
-/// What rows must fulfil beside being where they were looked for.
+/// The conditions that a row must satisfy in addition to being in the scanned range.
 struct RowFilter {
   enum Condition {
     case comparison(slot: Int, RelationOperator, value: [UInt8])
@@ -16,7 +16,7 @@ struct RowFilter {
   }
 
   var conditions: [Condition] = []
-  /// Indexes whose options, such as `case_sensitive`, decide which texts are equal.
+  /// Indexes whose options, such as `case_sensitive`, determine which strings are equal.
   var analyzedIndexes: [IndexSchema] = []
 
   func passes(_ view: RowView) -> Bool {
@@ -54,7 +54,7 @@ struct RowFilter {
     }
   }
 
-  /// What CONTAINS and CONTAINS KEY look through.
+  /// The keys and values of a collection, for CONTAINS and CONTAINS KEY.
   private static func parts(
     of value: [UInt8], _ type: CQLType
   ) -> (keys: [[UInt8]], values: [[UInt8]]) {
@@ -69,7 +69,7 @@ struct RowFilter {
 }
 
 extension RelationOperator {
-  /// Whether the order of two values is what the operator asks for.
+  /// Whether a three-way comparison result satisfies the operator.
   func holds(_ order: Int) -> Bool {
     switch self {
     case .equal: order == 0

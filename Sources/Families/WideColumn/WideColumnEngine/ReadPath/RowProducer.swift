@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Finds the rows of a SELECT one by one: what is in the partitions and slices asked for and passes
-/// the filter.
+/// Produces the rows of a SELECT one at a time, by reading the requested partitions and slices and
+/// applying the filter.
 final class RowProducer {
-  /// Where the next partition comes from.
+  /// The source of the next partition.
   private enum Source {
     case keys([PartitionKey], next: Int)
     case scan(CellCursor, lastPrefix: [UInt8]?)
@@ -12,16 +12,16 @@ final class RowProducer {
     case done
   }
 
-  /// The partition that rows are being read of.
+  /// The state of the partition being read.
   private struct Current {
     let key: PartitionKey
     let staticRow: Row?
     let cursor: CellCursor
-    /// The cursor goes on to other partitions.
+    /// Whether the cursor belongs to a scan that continues with other partitions.
     let isShared: Bool
     let reader: RowReader
     var rowCount = 0
-    /// Rows that passed.
+    /// The number of rows that passed the filter.
     var resultCount = 0
   }
 
@@ -31,15 +31,16 @@ final class RowProducer {
   private let trace: ReadTrace
   private var source: Source
   private var current: Current?
-  /// The partition that was left last. An index enters it again for each of its rows.
+  /// The previous partition. An index scan reenters it for each matching row.
   private var previous: (key: [UInt8], resultCount: Int)?
-  /// Rows that passed; only those count towards the limit, and only where rows are not grouped.
+  /// Whether the producer applies LIMIT. It does not if rows are aggregated, grouped or sorted
+  /// later.
   private let limitsRows: Bool
   private(set) var resultCount = 0
-  /// Set until the partition is left in which the last page ended.
+  /// Non-nil while reading the partition in which the previous page ended.
   private var resumption: Resumption?
 
-  /// - Parameter state: where the last page ended; nil for the first one.
+  /// - Parameter state: the paging state of the previous page; nil for the first page.
   init(
     _ plan: SelectPlan, _ engine: WideColumnEngine, now: Int64, trace: ReadTrace,
     after state: PagingState? = nil
@@ -85,7 +86,7 @@ final class RowProducer {
     }
   }
 
-  /// Rows of the present partition that passed.
+  /// The number of rows in the current partition that passed the filter.
   var partitionResultCount: Int { current?.resultCount ?? 0 }
 
   private func resume(after state: PagingState) throws(EngineError) {
@@ -108,7 +109,7 @@ final class RowProducer {
     }
   }
 
-  /// The next row; nil after the last.
+  /// Returns the next row; nil at the end.
   func next() throws(EngineError) -> RowView? {
     if limitsRows, resultCount >= plan.limit { finish() }
     while true {
@@ -143,7 +144,7 @@ final class RowProducer {
     current = nil
   }
 
-  /// The last row was shown: what is still open is counted.
+  /// Ends the read and adds the counters of any open cursors to the trace.
   func finish() {
     leavePartition()
     if case .scan(let scanner, _) = source { trace.add(scanner) }
@@ -178,7 +179,8 @@ final class RowProducer {
     return plan.filter.passes(view)
   }
 
-  /// A partition without rows still shows its static columns, unless rows were asked for.
+  /// A partition without rows still returns its static columns, unless the query restricts
+  /// clustering or regular columns.
   private func lonelyStaticRow() throws(EngineError) -> RowView? {
     guard let now = current, now.rowCount == 0, now.resultCount == 0, let row = now.staticRow,
       !plan.restrictions.hasClusteringRestrictions, !plan.restrictions.hasRegularRestrictions
@@ -236,7 +238,8 @@ final class RowProducer {
     return key
   }
 
-  /// - Parameter scanner: the cursor to go on with; nil for one of the partition's own.
+  /// - Parameter scanner: the scan's cursor to continue with; nil to open a cursor for this
+  ///   partition.
   private func enter(
     _ key: PartitionKey, _ scanner: CellCursor?, ranges: [KeyRange]
   ) throws(EngineError) {
@@ -257,7 +260,7 @@ final class RowProducer {
       now: now)
     current = Current(
       key: key, staticRow: staticRow, cursor: cursor, isShared: scanner != nil, reader: reader)
-    // The partition has had a row: its static columns need none of their own.
+    // A resumed partition has already returned a row, so it must not return a static-only row.
     current?.rowCount = resumption == nil ? 0 : 1
     let carried = previous?.key == key.bytes ? previous?.resultCount : nil
     current?.resultCount = carried ?? resumption?.state.partitionCount ?? 0

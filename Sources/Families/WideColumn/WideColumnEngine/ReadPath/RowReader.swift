@@ -1,20 +1,20 @@
 import EngineAPI
 
-/// Reads rows of one partition, in the order in which they are stored or backwards.
+/// Reads the rows of one partition, in clustering order or in reverse.
 final class RowReader {
   private let table: TableSchema
   private let cursor: CellCursor
   private let partition: [UInt8]
-  /// In the order in which they are read.
+  /// The key ranges, in read order.
   private let ranges: [KeyRange]
   private let isReversed: Bool
   private let now: Int64
   private var rangeIndex = -1
 
   /// - Parameters:
-  ///   - cursor: over the table; where it stands does not matter.
-  ///   - partition: what the keys of the partition begin with.
-  ///   - ranges: of whole keys, in ascending order, without overlaps.
+  ///   - cursor: a cursor over the table, at any position.
+  ///   - partition: the partition's key prefix.
+  ///   - ranges: non-overlapping ranges of full keys, in ascending order.
   init(
     _ table: TableSchema, _ cursor: CellCursor, partition: [UInt8], ranges: [KeyRange],
     isReversed: Bool, now: Int64
@@ -27,7 +27,7 @@ final class RowReader {
     self.now = now
   }
 
-  /// The next row that has something live; nil after the last.
+  /// Returns the next row that has a live cell; nil at the end.
   func next() throws(EngineError) -> Row? {
     while true {
       if rangeIndex < 0 || !isInRange {
@@ -57,7 +57,7 @@ final class RowReader {
     }
   }
 
-  /// Reads the cells of the row that the cursor stands in; nil if it has none that counts.
+  /// Reads the cells of the row at the cursor; nil if none of them is live.
   private func readRow() throws(EngineError) -> Row? {
     var offset = partition.count + 1
     let first = cursor.key

@@ -1,10 +1,10 @@
-/// A row as selections and filters see it: with its partition's key and static columns.
+/// A row together with its partition key and static columns, as input to selections and filters.
 struct RowView {
   let table: TableSchema
   let partition: PartitionKey
-  /// Nil if the partition has no static column with a value.
+  /// Nil if all static columns of the partition are null.
   let staticRow: Row?
-  /// Nil for a partition that has nothing but its static columns.
+  /// Nil if the partition has only static columns and no rows.
   let row: Row?
 
   func value(ofSlot slot: Int) -> [UInt8]? {

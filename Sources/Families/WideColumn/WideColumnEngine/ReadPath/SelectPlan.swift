@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// A SELECT, checked: what is read, what is left out, what becomes of it.
+/// A validated SELECT: its restrictions, filter, selection, ordering and limits.
 ///
-/// **Source:** Cassandra 4.0, `SelectStatement`: what is refused, and in which words.
+/// **Source:** Cassandra 4.0, `SelectStatement`, for the validation rules and error messages.
 struct SelectPlan {
   struct Ordering {
     var slot: Int
@@ -14,21 +14,21 @@ struct SelectPlan {
   var restrictions: Restrictions
   var filter: RowFilter
   let isDistinct: Bool
-  /// Slots of the columns that rows of the result are made of.
+  /// The slots of the columns that the selection reads.
   let fetchedSlots: [Int]
   var limit: Int
   let limitPerPartition: Int
   let isReversed: Bool
-  /// Set if rows of several partitions are to be sorted.
+  /// The sort keys; empty unless rows from several partitions must be sorted.
   let sorting: [Ordering]
   /// Set by `ORDER BY … ANN OF`.
   let nearest: NearestNeighbors?
-  /// How many clustering columns tell groups apart; nil without GROUP BY.
+  /// The number of clustering columns in GROUP BY; nil without GROUP BY.
   let groupedClusteringCount: Int?
-  /// GROUP BY names the partition key or more: groups end with partitions.
+  /// Whether GROUP BY includes the partition key, so that no group spans partitions.
   let isGrouped: Bool
 
-  /// All rows, grouped or not, become one.
+  /// Whether all rows are aggregated into a single result row.
   var isWholeAggregate: Bool { selection.isAggregate && !isGrouped }
 
   init(
@@ -97,7 +97,7 @@ struct SelectPlan {
     }
   }
 
-  // MARK: - Grouping and order
+  // MARK: - Grouping and ordering
 
   private static func grouping(
     _ statement: SelectStatement, _ restrictions: Restrictions, _ table: TableSchema
@@ -143,7 +143,7 @@ struct SelectPlan {
       guard let slot = table.slot(of: ordering.column.text) else {
         throw .undefinedColumn(ordering.column, in: table)
       }
-      // Of a column that is named twice, the last direction counts.
+      // If a column is listed twice, the last direction wins.
       let next = Ordering(slot: slot, isDescending: ordering.isDescending)
       if let index = result.firstIndex(where: { $0.slot == slot }) {
         result[index] = next
@@ -216,7 +216,7 @@ struct SelectPlan {
 }
 
 extension TableSchema {
-  /// What the planner of a selection needs to know.
+  /// The table metadata needed to resolve a selection clause.
   var selectionScope: SelectionScope {
     SelectionScope(
       keyspace: keyspace, table: name,

@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// The result of a SELECT, made while it is pulled.
+/// The result of a SELECT, computed lazily as rows are fetched.
 final class SelectRows: RowSource {
-  /// So many rows come in one batch.
+  /// The maximum number of rows in a batch.
   static let batchRowCount = 1000
   /// A batch of large rows ends earlier.
   private static let batchSizeBytes = 4 << 20
-  /// Rows of several partitions are sorted in memory; not more than this.
+  /// The maximum number of rows from several partitions that can be sorted in memory.
   static let sortedRowCountMax = 1_000_000
 
   let columns: [Column]
-  /// The way of the read, if TRACING is on.
+  /// The trace of the read, if TRACING is on.
   var tag: String? { tracing?() }
   var tracing: (() -> String)?
   private let plan: SelectPlan
@@ -18,12 +18,12 @@ final class SelectRows: RowSource {
   private let context: EvaluationContext
   let trace: ReadTrace
   private var stage: Stage
-  /// A row that belongs to the next group.
+  /// A lookahead row that belongs to the next group.
   private var pending: RowView?
   private var groupCount = 0
   private var groupsInPartition = 0
   private var groupPartition: [UInt8]?
-  /// The last one that a row of the result was made of.
+  /// The last stored row that contributed to a result row.
   private var last: RowView?
 
   private enum Stage {
@@ -35,7 +35,7 @@ final class SelectRows: RowSource {
     case done
   }
 
-  /// - Parameter state: where the last page ended, as the producer knows it.
+  /// - Parameter state: the paging state of the previous page, which the producer also received.
   init(
     _ plan: SelectPlan, _ producer: RowProducer, context: EvaluationContext, trace: ReadTrace,
     after state: PagingState? = nil
@@ -54,7 +54,7 @@ final class SelectRows: RowSource {
       PartitionKey(stored: state.place, columnCount: plan.table.partitionCount, at: &offset)?.bytes
   }
 
-  /// Where the result goes on behind the last row; nil before the first.
+  /// The paging state for resuming after the last returned row; nil before the first row.
   var state: PagingState? {
     guard let last else { return nil }
     let partition = last.partition.prefix
@@ -85,7 +85,7 @@ final class SelectRows: RowSource {
     return batch.rowCount > 0 ? batch : nil
   }
 
-  /// The next row of the result as values.
+  /// Returns the values of the next result row.
   func nextRow() throws(EngineError) -> [[UInt8]?]? {
     switch stage {
     case .unsorted:
@@ -199,7 +199,7 @@ final class SelectRows: RowSource {
     return waiting
   }
 
-  /// An aggregate over no rows at all still has a result.
+  /// An aggregate over zero rows still returns one row.
   private func lastGroup() throws(EngineError) -> [[UInt8]?]? {
     stage = .done
     guard plan.isWholeAggregate, groupCount == 0 else { return nil }
@@ -241,7 +241,7 @@ extension Column {
 }
 
 extension CQLType {
-  /// How a value is written in CQL, of what JSON has.
+  /// How to format this type's JSON representation as a CQL literal.
   fileprivate var shape: LiteralShape {
     switch self {
     case .ascii, .text, .inet, .date, .time, .timestamp: .quoted
@@ -256,9 +256,9 @@ extension CQLType {
     }
   }
 
-  /// A value as a cell of a result.
+  /// Formats a value as a result cell.
   func cellText(_ value: [UInt8]) -> [UInt8] {
-    // JSON has no word for what is no number or not finite; CQL has.
+    // JSON cannot represent NaN or infinity, but CQL can.
     if self == .double || self == .float, let text = scalarText(value) { return Array(text.utf8) }
     var output: [UInt8] = []
     json(value).write(to: &output, spaced: true)

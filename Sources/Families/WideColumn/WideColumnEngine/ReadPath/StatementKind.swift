@@ -1,4 +1,4 @@
-/// What kind of statement a WHERE clause belongs to: what it may restrict depends on it.
+/// The kind of statement that a WHERE clause belongs to, which determines the allowed restrictions.
 enum StatementKind: String, Sendable {
   case select = "SELECT"
   case insert = "INSERT"
@@ -16,21 +16,21 @@ enum StatementKind: String, Sendable {
   var usesIndexes: Bool { self == .select }
 }
 
-/// What every stage of a statement may look at.
+/// The context shared by all stages of a statement's execution.
 struct StatementContext {
-  /// The statement as typed: relations and terms are quoted from it.
+  /// The statement's source text, from which relations and terms are quoted.
   var text: [UInt8]
   var evaluation: EvaluationContext
-  /// The time of writes that say none, in microseconds, if a driver gives it.
+  /// The driver's default timestamp in microseconds, for writes without USING TIMESTAMP.
   var timestamp: Int64?
-  /// False if the statement has a clause that a kept plan would lose.
+  /// False if the statement has a clause that a cached plan would lose.
   var keepsPlan = true
 
   var nowMilliseconds: Int64 { evaluation.nowMilliseconds }
 
   private static let summaryLengthMax = 60
 
-  /// The beginning of the statement, on one line.
+  /// The statement on one line, truncated to ``summaryLengthMax``.
   var summary: String {
     let words = String(decoding: text, as: UTF8.self).split(whereSeparator: \.isWhitespace)
     let line = words.joined(separator: " ")

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What a WHERE clause says of `token(…)`.
+/// A WHERE clause's restrictions on `token(…)`.
 struct TokenSlice {
   var start: Int64?
   var startIsInclusive = true

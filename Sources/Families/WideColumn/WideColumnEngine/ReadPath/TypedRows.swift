@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Rows that are all there, as values of their types.
+/// A fully materialized result, with serialized values and their column types.
 struct TypedRows {
   var columns: [SelectionPlan.Output]
   var rows: [[[UInt8]?]]
 
-  /// The rows as people read them.
+  /// The rows formatted as text for display.
   var list: RowList {
     var batch = RowBatch(columnCount: columns.count)
     for row in rows {

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Single rows, read from the store.
+/// Helpers that read individual rows from the store.
 extension WideColumnEngine {
-  /// A cursor over one partition: tables whose bloom filters deny it are left out.
+  /// A cursor over one partition. It skips SSTables whose Bloom filters rule the partition out.
   /// - Parameter rows: the rows that will be read, so that replicas send no others; nil for all.
   func partitionCursor(
     _ table: TableSchema, _ partition: [UInt8], rows: [KeyRange]? = nil, limit: Int = .max
@@ -51,7 +51,7 @@ extension WideColumnEngine {
     return try staticRow(of: table, in: partition, cursor, now: now)
   }
 
-  /// One row by its clustering values; nil if nothing of it is live.
+  /// Reads one row by its clustering values; nil if it has no live cells.
   func row(
     of table: TableSchema, in partition: [UInt8], clustering: [[UInt8]], now: Int64
   ) throws(EngineError) -> Row? {
@@ -59,7 +59,7 @@ extension WideColumnEngine {
     return try rows(of: table, in: partition, [KeyRange(prefix: prefix)], now: now).first
   }
 
-  /// All rows of some ranges of a partition.
+  /// Reads all rows in the given key ranges of a partition.
   func rows(
     of table: TableSchema, in partition: [UInt8], _ ranges: [KeyRange], now: Int64
   ) throws(EngineError) -> [Row] {

@@ -1,4 +1,4 @@
-/// How many replicas must answer.
+/// A consistency level: how many replicas must respond.
 package enum Consistency: String, CaseIterable, Sendable {
   case any = "ANY"
   case one = "ONE"
@@ -12,7 +12,7 @@ package enum Consistency: String, CaseIterable, Sendable {
   case localSerial = "LOCAL_SERIAL"
   case localOne = "LOCAL_ONE"
 
-  /// The protocol's number for it.
+  /// The level's code in the native protocol.
   package var code: UInt16 { UInt16(Self.allCases.firstIndex(of: self) ?? 0) }
 
   package var isSerial: Bool { self == .serial || self == .localSerial }

@@ -1,7 +1,7 @@
 import DataFormats
 import EngineAPI
 
-/// Rows as lines of a file.
+/// Formats the rows of a COPY TO as CSV lines.
 final class CopiedRows: RowSource {
   let columns = [Column("line", type: "text", kind: .line)]
   var notices: [String] { [] }
@@ -35,7 +35,7 @@ final class CopiedRows: RowSource {
     return batch.rowCount > 0 ? batch : nil
   }
 
-  /// Nil for null, which stands there without quotes.
+  /// The text of a CSV field; nil for null, which is written unquoted.
   private func text(_ type: CQLType, _ value: [UInt8]?) -> String? {
     guard let value else { return nil }
     switch type {

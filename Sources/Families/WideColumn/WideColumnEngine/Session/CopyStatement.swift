@@ -1,12 +1,13 @@
 import EngineAPI
 
-/// `COPY table [(columns)] FROM STDIN | TO STDOUT [WITH option = value AND …];`, the lines of the
-/// file behind it.
+/// `COPY table [(columns)] FROM STDIN | TO STDOUT [WITH option = value AND …];`, followed by the
+/// CSV data.
 ///
-/// **Source:** cqlsh of Cassandra 4.0, `copyutil.py`: options and their defaults. **Differs:** the
-/// shell opens the file (`\copy`), and an empty text is told from null by its quotes.
+/// **Source:** `copyutil.py` in cqlsh of Cassandra 4.0, for the options and their defaults.
+/// **Differs:** the shell opens the file (`\copy`), and quotes distinguish an empty string from
+/// null.
 struct CopyStatement {
-  /// How cells stand in a line.
+  /// The CSV format options.
   struct Form {
     var delimiter = UInt8(ascii: ",")
     var quote = UInt8(ascii: "\"")
@@ -16,10 +17,10 @@ struct CopyStatement {
     var hasHeader = false
   }
 
-  /// The statement without the file's lines.
+  /// The statement text, without the data.
   let text: [UInt8]
   let table: QualifiedName
-  /// Nil for all.
+  /// The listed columns; nil for all columns.
   let columns: [Identifier]?
   let isExport: Bool
   private(set) var form = Form()
@@ -29,14 +30,14 @@ struct CopyStatement {
   private(set) var timeToLive: Term?
   let data: [UInt8]
 
-  /// Options that change how fast cqlsh works, and nothing else.
+  /// cqlsh tuning options, which are accepted and ignored.
   private static let harmless = [
     "CHUNKSIZE", "ENCODING", "INGESTRATE", "MAXATTEMPTS", "MAXBATCHSIZE", "MAXINSERTERRORS",
     "MAXOUTPUTSIZE", "MAXPARSEERRORS", "MAXREQUESTS", "MINBATCHSIZE", "NUMPROCESSES", "PAGESIZE",
     "PAGETIMEOUT", "PREPAREDSTATEMENTS", "REPORTFREQUENCY",
   ]
 
-  /// Nil if the statement is another one.
+  /// Returns nil if the statement is not a COPY.
   init?(_ statement: Span<UInt8>) throws(EngineError) {
     var start = 0
     while start < statement.count, statement[start] <= 0x20 { start += 1 }

@@ -1,14 +1,14 @@
 import DataFormats
 import EngineAPI
 
-/// Rows of a file on their way into a new table, some at once in a batch.
+/// Loads the rows of a file into a new table, in batches.
 ///
-/// Every table here needs a key: a column whose values differ in all rows, or else the rows'
-/// numbers. Rows of a table that is there can't be taken back, as a write hides the one before it:
-/// so only a new table takes a file.
+/// Every table needs a primary key, so the loader uses a column with unique values, or else the row
+/// number. It cannot load into an existing table, because writes are upserts and could not be
+/// rolled back.
 final class TableLoader: BulkLoader {
   private static let rowsPerBatch = 100
-  /// For sessions that use none.
+  /// The keyspace to use if the session has none.
   private static let keyspaceName = "imported"
   private static let numberName = "row"
 
@@ -68,7 +68,7 @@ final class TableLoader: BulkLoader {
     self.removals = removals
   }
 
-  /// A name as CQL reads it without quotes.
+  /// Lowercases a name as CQL does for an unquoted identifier.
   private static func folded(_ name: String) -> String {
     name.utf8.allSatisfy({ ASCII.isWord($0) }) ? name.lowercased() : name
   }
@@ -106,7 +106,7 @@ final class TableLoader: BulkLoader {
     return statements
   }
 
-  /// At least what a row adds to the size of a batch. A short number may take 8 bytes.
+  /// An upper bound on a row's contribution to the batch size. A short number may take 8 bytes.
   private func sizeBound(_ batch: RowBatch, _ row: Int) -> Int {
     columns.indices.reduce(BatchSize.rowOverheadBytes) { size, column in
       size
@@ -115,7 +115,8 @@ final class TableLoader: BulkLoader {
     }
   }
 
-  /// A timestamp has milliseconds, so rows whose keys differ by less would overwrite each other.
+  /// Timestamps have millisecond precision, so rows whose keys differ by less would overwrite each
+  /// other.
   private func checkTimestamps(in batch: RowBatch) throws(EngineError) {
     for (index, column) in columns.enumerated() where [.timestamp, .instant].contains(column.type) {
       let isTruncated = (0..<batch.rowCount).contains { row in
@@ -162,7 +163,7 @@ final class TableLoader: BulkLoader {
 }
 
 extension EngineError {
-  /// A file is for a new table.
+  /// A file can be loaded only into a new table.
   fileprivate static func alreadyThere(_ name: String) -> EngineError {
     EngineError(
       "AlreadyExistsException", .conflict, "table \(name) already exists",

@@ -1,9 +1,9 @@
 import DataFormats
 import EngineAPI
 
-/// COPY, and the commands of cqlsh that the workbench does.
+/// COPY, and the cqlsh commands that the workbench handles.
 extension WideColumnSession {
-  /// Commands of cqlsh that the workbench does.
+  /// The cqlsh commands that the workbench handles instead of the engine.
   private static let workbenchWords: Set<String> = [
     "?", "CAPTURE", "COPY", "EXIT", "EXPAND", "HELP", "QUIT", "SOURCE",
   ]
@@ -14,7 +14,7 @@ extension WideColumnSession {
     var end = start
     while end < statement.count, ASCII.isLetter(statement[end]) { end += 1 }
     if end < statement.count, statement[end] == UInt8(ascii: "?"), end == start { end += 1 }
-    // Every statement comes by here, and few are commands.
+    // Exit early: this runs for every statement, and few statements are commands.
     guard end - start <= "CAPTURE".utf8.count else { return nil }
     let word = statement.extracting(start..<end).withUnsafeBufferPointer {
       String(decoding: $0, as: UTF8.self)
@@ -37,7 +37,7 @@ extension WideColumnSession {
     }
   }
 
-  /// `COPY table FROM STDIN WITH …`: lines that stand in the script, or in the answer.
+  /// Whether a COPY uses STDIN or STDOUT, so that its data is in the script or the result.
   private static func namesNoFile(_ text: Substring) -> Bool {
     let bytes = Array(text.utf8)
     return CQLLexer.tokens(of: bytes).contains {
@@ -47,7 +47,7 @@ extension WideColumnSession {
     }
   }
 
-  /// `\copy table (columns) TO 'file' WITH …`
+  /// Parses `\copy table (columns) TO 'file' WITH …`.
   func fileTransfer(_ text: String) throws(EngineError) -> FileTransfer? {
     let bytes = Array(text.utf8)
     let tokens = CQLLexer.tokens(of: bytes)
@@ -137,7 +137,7 @@ extension WideColumnSession {
     return .tag("\(counted(rowCount, "row")) imported", notices: [])
   }
 
-  /// An INSERT, or for counters the UPDATE that adds to nothing.
+  /// Builds an INSERT, or for a counter table an UPDATE that increments the counters.
   private static func modification(
     _ names: [Identifier], _ terms: [Term], _ table: TableSchema, _ copy: CopyStatement
   ) -> Modification {

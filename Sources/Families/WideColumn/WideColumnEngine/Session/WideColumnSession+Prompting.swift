@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What a person sees while typing: completion, the rest of the syntax, colours.
+/// Prompt support: completion, syntax hints and highlighting.
 extension WideColumnSession {
   func completions(in text: String, at offset: Int) -> CompletionList {
     let bytes = Array(text.utf8.prefix(offset))
@@ -21,7 +21,7 @@ extension WideColumnSession {
 
   private static let candidateCountMax = 200
 
-  /// The syntax of the statement that was begun, as far as it is not typed yet.
+  /// The remaining syntax of a partially typed statement.
   func hint(after text: String) -> String? {
     let typed = text.drop { $0 == " " }
     guard let page = WideColumnManual.page(beginning: String(typed)) else { return nil }
@@ -35,10 +35,10 @@ extension WideColumnSession {
   func tokens(in text: String) -> [Token] { CQLHighlighter.tokens(in: text) }
 }
 
-/// What could stand at a place of a statement.
+/// Generates the completion candidates for a position in a statement.
 struct CompletionSource {
   let engine: WideColumnEngine
-  /// The session's.
+  /// The session's current keyspace.
   let keyspace: String?
 
   private static let afterWhichTablesStand = [
@@ -50,7 +50,7 @@ struct CompletionSource {
     "TRUNCATE", "USE", "DESCRIBE", "CONSISTENCY", "TRACING", "nodetool",
   ]
 
-  /// - Parameter words: of the statement before the place.
+  /// - Parameter words: the statement's words before the cursor.
   func candidates(after words: [String]) -> [CompletionList.Candidate] {
     guard let last = words.last, last != ";" else { return keywords(Self.first) }
     let upper = last.uppercased()
@@ -114,7 +114,7 @@ struct CompletionSource {
       }
   }
 
-  /// The table that the statement names, if it has come to that.
+  /// The table that the statement names; nil if it has not been typed yet.
   private func table(in words: [String]) -> TableSchema? {
     let place = words.lastIndex { ["FROM", "INTO", "UPDATE", "ON"].contains($0.uppercased()) }
     guard let place, place + 1 < words.count else { return nil }

@@ -1,13 +1,13 @@
 import EngineAPI
 import Storage
 
-/// What a write did, for `\why` and TRACING.
+/// Statistics of one write, for `\why` and TRACING.
 struct WriteTrace: Equatable, Sendable {
   var parts: [Part] = []
-  /// Where its record stands in the commit log.
+  /// The LSN of the write's commit log record.
   var lsn: UInt64 = 0
 
-  /// What one table got.
+  /// The changes to one table.
   struct Part: Equatable, Sendable {
     var table: UInt32
     var cellCount = 0
@@ -16,17 +16,17 @@ struct WriteTrace: Equatable, Sendable {
   }
 }
 
-/// What the last statement of a session was, for `\why`.
+/// The trace of a session's last statement, for `\why`.
 enum StatementTrace {
   case read(ReadTrace)
   case write(WriteTrace)
-  /// It changed the schema.
+  /// A schema change or TRUNCATE, with its statement text.
   case definition(String)
   case other(String)
 }
 
 extension WideColumnSession {
-  /// Runs a write and notes what it did.
+  /// Runs a write and records its trace.
   func noting<Result>(_ run: () throws(EngineError) -> Result) throws(EngineError) -> Result {
     engine.lastWrite = nil
     let result = try run()
@@ -34,11 +34,11 @@ extension WideColumnSession {
     return result
   }
 
-  /// Steps as TRACING shows them.
+  /// Formats trace steps as TRACING notices.
   static func told(_ steps: [String]) -> [String] { steps.map { "Tracing: \($0)" } }
 
-  /// What people get for a write.
-  /// - Parameter rows: what a lightweight transaction says of itself.
+  /// The outcome of a write at the prompt.
+  /// - Parameter rows: the `[applied]` result of a lightweight transaction.
   func outcome(ofWrite rows: TypedRows?) -> Outcome {
     if let rows { return .rows(rows.list) }
     guard isTracing, engine.coordinator == nil, case .write(let trace)? = last else {
@@ -49,7 +49,7 @@ extension WideColumnSession {
 }
 
 extension WideColumnEngine {
-  /// Counts what a mutation holds.
+  /// Records a mutation's change counts as the last write trace.
   func note(_ mutation: Mutation) {
     var trace = WriteTrace(lsn: store.log.log.newest.last?.lsn ?? 0)
     for part in mutation.parts {
@@ -79,7 +79,7 @@ extension WideColumnEngine {
       }, lsn: trace.lsn, isDurable: trace.lsn < log.durableLSN, durableLSN: log.durableLSN)
   }
 
-  /// The way of a read, a line a step.
+  /// The steps of a read, one per line.
   func steps(of trace: ReadTrace) -> [String] {
     let path = explain(trace)
     let sources = path.sources.map { "\($0.name): \($0.verdict)" }
@@ -90,7 +90,7 @@ extension WideColumnEngine {
     ] + (path.claim.map { [$0.words] } ?? [])
   }
 
-  /// The way of a write, a line a step.
+  /// The steps of a write, one per line.
   func steps(of trace: WriteTrace) -> [String] {
     let write = explain(trace)
     guard !write.tables.isEmpty else { return ["nothing was written"] }

@@ -1,22 +1,22 @@
 import EngineAPI
 
-/// One client of the cql engine: a keyspace, a consistency level, whether requests are traced.
+/// A client's session with the cql engine: its keyspace, consistency levels and tracing flag.
 final class WideColumnSession: Session, Prompting, ImportExportSupport {
   let name: String
   unowned let engine: WideColumnEngine
-  /// Set by USE.
+  /// The current keyspace, set by USE.
   var keyspace: String?
   var consistency = Consistency.one
   var serialConsistency = Consistency.serial
-  /// The level was said, and is not what a cluster takes without a word.
+  /// Whether the client set the level explicitly. Otherwise a cluster uses its default.
   var hasChosenConsistency = false
   /// Set by `USING CONSISTENCY`, until the next statement.
   var statementConsistency: Consistency?
   /// Set by TRACING ON.
   var isTracing = false
-  /// A driver is to hear of changes of the schema.
+  /// Whether the driver has registered for events, such as schema changes.
   var isListening = false
-  /// Nil before the first statement, and after one that failed.
+  /// The trace of the last statement; nil before the first one and after a failure.
   var last: StatementTrace?
   /// The text of the last `SELECT`.
   private(set) var lastReadText: [UInt8] = []
@@ -56,7 +56,8 @@ final class WideColumnSession: Session, Prompting, ImportExportSupport {
   func execute(prompt statement: CQLStatement, _ request: CQLRequest) throws(EngineError) -> Outcome
   {
     let text = statement.text
-    // COPY has its own grammar, and its data follows the statement. Loupe's own syntax has no tree.
+    // COPY has its own grammar, and its data follows the statement. Loupe's extensions have no
+    // syntax tree.
     guard let tree = statement.tree, !statement.parser.isAt("COPY") else {
       return try execute(text.span, parameters: request.parameters)
     }
@@ -112,8 +113,8 @@ final class WideColumnSession: Session, Prompting, ImportExportSupport {
     return .rows(rows)
   }
 
-  /// Begins to read.
-  /// - Parameter state: where the last page ended; nil for the first one.
+  /// Starts executing a SELECT.
+  /// - Parameter state: the paging state of the previous page; nil for the first page.
   func open(
     _ plan: SelectPlan, _ context: StatementContext, after state: PagingState? = nil
   ) throws(EngineError) -> SelectRows {

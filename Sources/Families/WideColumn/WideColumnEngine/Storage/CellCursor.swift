@@ -1,8 +1,8 @@
 import EngineAPI
 import Storage
 
-/// Moves over the live cells of a table in key order, in both directions. The cells come from the
-/// node's own tree, or from the replicas if the node coordinates a statement in a cluster.
+/// Iterates over the live cells of a table in key order, in both directions. The cells come from
+/// the node's own tree, or from the replicas if the node coordinates a statement in a cluster.
 final class CellCursor {
   private enum Source {
     case local(LSMIterator)
@@ -37,7 +37,7 @@ final class CellCursor {
     }
   }
 
-  /// The cell in its stored form.
+  /// The current cell, in its storage encoding.
   var cell: [UInt8] {
     switch source {
     case .local(let iterator): iterator.value
@@ -45,7 +45,7 @@ final class CellCursor {
     }
   }
 
-  /// Goes to the first cell at or after a key.
+  /// Seeks to the first cell at or after a key.
   func seek(to key: [UInt8]) throws(EngineError) {
     let target = key.lexicographicallyPrecedes(range.lower) ? range.lower : key
     switch source {
@@ -54,7 +54,7 @@ final class CellCursor {
     }
   }
 
-  /// Goes to the last cell before a key.
+  /// Seeks to the last cell before a key.
   func seek(before key: [UInt8]) throws(EngineError) {
     let target = range.upper.lexicographicallyPrecedes(key) ? range.upper : key
     switch source {

@@ -1,48 +1,48 @@
 import EngineAPI
 import Storage
 
-/// Everything that the engine keeps: a tree of cells for each table, the log that all of them
-/// share, and the schema.
+/// The engine's persistent state: an LSM tree of cells for each table, a shared commit log, and the
+/// schema.
 ///
-///     mutation ─► commit log ─► memtable of each table ──flush──► its sorted tables
+///     mutation ─► commit log ─► memtable of each table ──flush──► its SSTables
 ///
-/// | files | hold |
+/// | files | contents |
 /// | --- | --- |
-/// | `commitlog-<LSN>` | mutations that are not in sorted tables yet (``CommitLogRecord``) |
-/// | `table-<id>-…` | the tree of a table; none before its first flush |
-/// | `schema-…` | what was created, and where the log begins that is needed |
+/// | `commitlog-<LSN>` | mutations that are not in SSTables yet (``CommitLogRecord``) |
+/// | `table-<id>-…` | a table's LSM tree; no files before its first flush |
+/// | `schema-…` | the schema, and the LSN at which log replay starts |
 ///
-/// A truncated table gets another id, so that what the log still holds of it goes nowhere.
+/// A truncated table gets a new ID, so replay ignores its old commit log records.
 ///
 /// Invariants:
-/// 1. A mutation is in the log before it is in a memtable; if the log refuses it, it is in neither.
-/// 2. Every tree belongs to a table of the schema; others are removed when the store is opened.
-/// 3. The log holds all that is in memtables.
-/// 4. A sorted table holds nothing that the log could still lose: so a position in the log is given
-///    out once, and ``LSMTree/flushedPosition`` tells what is to be replayed.
+/// 1. A mutation is logged before it is applied to a memtable. If logging fails, it is in neither.
+/// 2. Every tree belongs to a table in the schema. Orphaned trees are removed when the store opens.
+/// 3. The log contains everything that is in the memtables.
+/// 4. An SSTable contains only writes that are durable in the log. Log positions are therefore
+///    never reused, and ``LSMTree/flushedPosition`` determines which records to replay.
 final class CellStore {
-  /// A table's memtable is written to a sorted table when it has taken this much.
+  /// The size at which a table's memtable is flushed to an SSTable.
   static let memtableSizeBytesMax = 512 << 10
-  /// The log is shortened, by flushing all tables, when it is longer than this.
+  /// The log size at which all tables are flushed so that the log can be truncated.
   static let logSizeBytesMax = 16 << 20
-  /// For each change so many entries are merged on the way.
+  /// The number of entries that incremental compaction merges for each change written.
   static let mergedEntriesPerChange = 16
 
   let environment: Environment
   let schema: SchemaStore
   let log: CommitLog
-  /// The last timestamp given out, as far as the disk knows.
+  /// The latest generated timestamp that has been recorded on disk.
   private(set) var lastTimestamp: Int64
   private(set) var trees: [UInt32: TableTree] = [:]
-  /// What opening found.
+  /// The result of recovery at startup.
   var recovery = RecoverySnapshot()
-  /// Dropped tables whose files are still there.
+  /// The number of dropped tables whose files could not be removed.
   private(set) var orphanCount = 0
-  /// Nothing may be written to the log as it is: it must begin anew first.
+  /// Whether the log must be restarted before anything more is appended.
   private var isLogStale: Bool
 
-  /// Opens what a disk holds.
-  /// - Parameter tables: of a schema: those whose trees there should be.
+  /// Opens the store and replays the commit log.
+  /// - Parameter tables: the tables in the schema, whose trees are opened.
   init(
     _ environment: Environment, schema: SchemaStore, tables: [TableSchema]
   ) throws(StorageError) {
@@ -77,21 +77,21 @@ final class CellStore {
     isLogStale = !isSound || flushed > log.log.endLSN
     for tree in trees.values { connect(tree) }
     try removeTrees(names.keys.sorted())
-    // A long log of version 1 would be written to tables again at each opening.
+    // Restart a long version 1 log, or every startup would flush it to SSTables again.
     if !isSound, log.recovery.sizeBytes >= Self.memtableSizeBytesMax { beginLogAnewIfPossible() }
   }
 
-  /// Where the disk has no room, the next write tries again, and says so.
+  /// If the disk is full, the next write retries the restart and reports the error.
   private func beginLogAnewIfPossible() {
     do throws(StorageError) { try beginLogAnew() } catch { isLogStale = true }
   }
 
-  /// By id.
+  /// The trees, sorted by table ID.
   var sortedTrees: [TableTree] { trees.keys.sorted().compactMap { trees[$0] } }
 
   // MARK: - Tables
 
-  /// The names of the files of all trees, by the table's id.
+  /// The file names of all trees, keyed by table ID.
   private static func treeFiles(on disk: any Disk) throws(StorageError) -> [UInt32: [String]] {
     var files: [UInt32: [String]] = [:]
     for name in try onDisk({ () throws(DiskError) in try disk.names() }) {
@@ -107,21 +107,21 @@ final class CellStore {
     }
   }
 
-  /// Makes the tree of a new table. It has no files before it is first flushed.
+  /// Creates the tree of a new table. It has no files until its first flush.
   func openTable(_ table: TableSchema) throws(StorageError) {
     let tree = try TableTree(table, environment, names: [])
     connect(tree)
     trees[table.id] = tree
   }
 
-  /// Lets go of a table that the schema has forgotten. Files that can't be removed now are removed
-  /// when the store is opened next.
+  /// Destroys the tree of a dropped table. Files that cannot be removed now are removed at the next
+  /// startup.
   func dropTable(_ id: UInt32) {
     guard let tree = trees.removeValue(forKey: id) else { return }
     do throws(StorageError) { try tree.destroy() } catch { orphanCount += 1 }
   }
 
-  /// Takes over changed options of a table.
+  /// Applies a table's changed options to its tree.
   func reconfigure(_ table: TableSchema) throws(StorageError) {
     try trees[table.id]?.reconfigure(table)
   }
@@ -133,7 +133,7 @@ final class CellStore {
 
   // MARK: - Writing
 
-  /// Makes a mutation part of the store: all of it, or after an error nothing.
+  /// Applies a mutation atomically. After an error, none of it is applied.
   func apply(_ mutation: Mutation, lastTimestamp: Int64) throws(StorageError) {
     guard !mutation.isEmpty else { return }
     try log.log.makingRoom { () throws(StorageError) in try prepare(for: mutation) }
@@ -143,18 +143,18 @@ final class CellStore {
     for part in mutation.parts { try trees[part.table]?.apply(part, position: position) }
   }
 
-  /// Does all that a write may need the disk for besides the log.
+  /// Performs all the disk I/O that a write may need, other than appending to the log.
   private func prepare(for mutation: Mutation) throws(StorageError) {
     if isLogStale || log.isBroken { try beginLogAnew() }
     for part in mutation.parts { try trees[part.table]?.prepare(changeCount: part.changes.count) }
     if log.sizeBytes >= Self.logSizeBytesMax { try shortenLog() }
   }
 
-  /// A timestamp is on the disk.
+  /// Records that a timestamp has been written to disk.
   func note(lastTimestamp timestamp: Int64) { lastTimestamp = max(lastTimestamp, timestamp) }
 
-  /// After the log failed, or where tables hold more than it does: all that is in memory goes to
-  /// tables, and another log begins behind every position that was ever given out.
+  /// Flushes all memtables and starts a new log after every position used so far. This is needed
+  /// after a log failure, or if the SSTables are ahead of the log.
   private func beginLogAnew() throws(StorageError) {
     try flushTrees()
     let flushed = trees.values.map(\.tree.flushedPosition).max() ?? 0
@@ -170,9 +170,9 @@ final class CellStore {
     }
   }
 
-  // MARK: - Housekeeping
+  // MARK: - Maintenance
 
-  /// Writes all memtables to sorted tables, and drops what the log holds of them.
+  /// Flushes all memtables to SSTables and truncates the log.
   func flush() throws(StorageError) {
     try log.log.makingRoom { () throws(StorageError) in
       if isLogStale || log.isBroken { return try beginLogAnew() }
@@ -197,7 +197,7 @@ final class CellStore {
     try log.removeSegments(before: start)
   }
 
-  /// - Returns: whether there is more to do.
+  /// - Returns: whether more compaction work remains.
   func compactStep(maxEntries: Int) throws(StorageError) -> Bool {
     for tree in sortedTrees where try tree.tree.step(maxEntries: maxEntries) { return true }
     return false
@@ -214,9 +214,9 @@ final class CellStore {
 
   // MARK: - Reading
 
-  /// A cursor over some keys of a table.
-  /// - Parameter filterPrefix: what all keys of interest begin with, of the size that bloom filters
-  ///   are built over; nil if they have nothing so long in common.
+  /// A cursor over a key range of a table.
+  /// - Parameter filterPrefix: the prefix to check against the Bloom filters; nil if the keys in
+  ///   the range do not share a prefix of that length.
   func cursor(
     _ table: UInt32, _ range: KeyRange, filterPrefix: [UInt8]? = nil,
     includesTombstones: Bool = false

@@ -1,9 +1,9 @@
 import EngineAPI
 import Storage
 
-/// What a record of the commit log holds: one mutation, and the last timestamp given out.
+/// A commit log record: one mutation and the latest generated timestamp.
 ///
-/// | field | form |
+/// | field | encoding |
 /// | --- | --- |
 /// | last timestamp | zigzag varint |
 /// | count of tables | varint |
@@ -44,7 +44,7 @@ struct CommitLogRecord: Equatable {
     }
   }
 
-  /// Reads a record; nil if the bytes are none.
+  /// Decodes a record; nil if the payload is malformed.
   init?(_ payload: [UInt8]) {
     let record = payload.withUnsafeBytes { bytes -> CommitLogRecord? in
       do throws(RecordFault) { return try Self.read(RecordReader(bytes)) } catch { return nil }
@@ -81,17 +81,17 @@ struct CommitLogRecord: Equatable {
   }
 }
 
-/// When the commit log goes to the disk for good.
+/// When the commit log is synced to disk.
 enum CommitLogSync: String, CaseIterable, Sendable {
-  /// Before a statement is acknowledged.
+  /// Sync before acknowledging each statement.
   case batch
-  /// Every second: a power cut may take the last one.
+  /// Sync once per second. A power failure can lose the last second of writes.
   case periodic
 
   static let periodMilliseconds: Int64 = 1000
 }
 
-/// The log that all tables share.
+/// The commit log that all tables share.
 final class CommitLog {
   static let prefix = "commitlog"
   private static let limits = LogPolicy(
@@ -101,13 +101,13 @@ final class CommitLog {
   let log: WriteAheadLog
   let recovery: LogRecovery
   var policy: CommitLogSync = .periodic
-  /// A sync failed: what the file holds is not known.
+  /// Whether a sync has failed, leaving the file's contents unknown.
   private(set) var isBroken = false
   private var start: UInt64
 
   /// - Parameters:
-  ///   - start: where the log begins that is needed.
-  ///   - visit: gets each record and its position.
+  ///   - start: the LSN at which replay starts.
+  ///   - visit: receives each record and its position.
   init(
     _ environment: Environment, from start: UInt64,
     visit: (CommitLogRecord, UInt64) throws(StorageError) -> Void
@@ -130,8 +130,8 @@ final class CommitLog {
 
   var sizeBytes: Int { Int(log.endLSN - start) }
 
-  /// Adds a record.
-  /// - Returns: its position, for the trees. After an error it is not there.
+  /// Appends a record. If writing it fails, it is removed from the log.
+  /// - Returns: the record's position, which the trees use to track flushed writes.
   func append(_ record: CommitLogRecord) throws(StorageError) -> UInt64 {
     let lsn = log.append(record.encoded)
     do throws(StorageError) {
@@ -144,7 +144,7 @@ final class CommitLog {
     return lsn + 1
   }
 
-  /// Hands the buffer to the disk.
+  /// Writes the buffered records to the file without syncing.
   func write() throws(StorageError) { if !isBroken { try log.write() } }
 
   func sync() throws(StorageError) {
@@ -160,8 +160,8 @@ final class CommitLog {
   /// When the next sync is due; nil if there is nothing to sync.
   var nextSyncMilliseconds: Int64? { isBroken ? nil : log.nextSyncMilliseconds }
 
-  /// Begins another segment.
-  /// - Returns: where it begins.
+  /// Starts a new segment.
+  /// - Returns: the segment's base LSN.
   func startSegment() throws(StorageError) -> UInt64 {
     try sync()
     try log.startSegment()
@@ -173,8 +173,8 @@ final class CommitLog {
     try log.removeSegments(before: lsn)
   }
 
-  /// Begins anew. All that the log held must be in tables.
-  /// - Parameter position: the new log begins behind it.
+  /// Discards the log and starts a new one. All of its records must already be in SSTables.
+  /// - Parameter position: the new log starts after this position.
   func restart(beyond position: UInt64) throws(StorageError) {
     let base = log.nextBase(beyond: position)
     try log.abandonSegment(beyond: position)

@@ -1,9 +1,9 @@
-/// Changes to one or several tables that happen together or not at all.
+/// An atomic set of changes to one or more tables.
 package struct Mutation: Equatable, Sendable {
   package enum Change: Equatable, Sendable {
-    /// A cell, or a tombstone, in its stored form.
+    /// A cell or a cell tombstone, in its storage encoding.
     case put(key: [UInt8], cell: [UInt8])
-    /// Cells of the range with this timestamp or a lower one are gone.
+    /// A range tombstone, which deletes the cells in the range with this timestamp or an older one.
     case delete(KeyRange, timestamp: Int64, atMilliseconds: Int64)
 
     var sizeBytes: Int {
@@ -14,13 +14,13 @@ package struct Mutation: Equatable, Sendable {
     }
   }
 
-  /// The changes of one table.
+  /// The changes to one table.
   package struct Part: Equatable, Sendable {
     package var table: UInt32
     package var changes: [Change]
   }
 
-  /// In the order in which the tables were first touched.
+  /// The changes per table, in the order in which the tables were first modified.
   package private(set) var parts: [Part] = []
 
   init() {}
@@ -32,10 +32,10 @@ package struct Mutation: Equatable, Sendable {
 
   var isEmpty: Bool { parts.allSatisfy(\.changes.isEmpty) }
 
-  /// What its keys and cells take.
+  /// The total size of the keys and cells.
   private(set) var sizeBytes = 0
 
-  /// Whether it writes to, or deletes from, a key of more than some bytes.
+  /// Whether any change has a key longer than `size` bytes.
   func hasKey(longerThan size: Int) -> Bool {
     parts.contains { part in
       part.changes.contains { change in

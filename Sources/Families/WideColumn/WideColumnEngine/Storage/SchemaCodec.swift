@@ -1,17 +1,17 @@
 import EngineAPI
 
-/// Why a definition in the store can't be read.
+/// An error in decoding a stored schema definition.
 struct SchemaFault: Error {
   let reason: String
 
   init(_ reason: String) { self.reason = reason }
 }
 
-/// Keyspaces and tables as JSON and back.
+/// Encodes keyspaces and tables as JSON, and decodes them.
 enum SchemaCodec {
   // MARK: - Writing
 
-  /// A keyspace without its tables.
+  /// Encodes a keyspace without its tables.
   static func json(_ keyspace: KeyspaceSchema) -> JSON {
     let types = keyspace.typeOrder.compactMap { keyspace.types[$0] }
     return [
@@ -96,7 +96,7 @@ enum SchemaCodec {
     }
   }
 
-  /// A keyspace, with its tables where they are part of it.
+  /// Decodes a keyspace, including any tables embedded in its JSON.
   static func keyspace(_ name: String, _ json: JSON) throws(SchemaFault) -> KeyspaceSchema {
     var keyspace = KeyspaceSchema(
       name: name,
@@ -196,7 +196,7 @@ enum SchemaCodec {
       kind: kind, id: UInt16(clamping: try number("id", of: json)))
   }
 
-  /// A table or a view of a keyspace, whose types must be known.
+  /// Decodes a table or a view. The keyspace must already contain its user types.
   static func table(
     _ json: JSON, of keyspace: KeyspaceSchema
   ) throws(SchemaFault) -> TableSchema {

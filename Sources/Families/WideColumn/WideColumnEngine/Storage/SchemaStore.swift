@@ -1,34 +1,34 @@
 import EngineAPI
 import Storage
 
-/// What was created, and where the commit log begins, in a small tree of its own.
+/// Stores the schema and the commit log's start position in a separate small LSM tree.
 ///
 /// | key | value |
 /// | --- | --- |
 /// | `keyspace/<name>` | the keyspace with its types, as JSON (``SchemaCodec``) |
-/// | `table/<keyspace>/<name>` | a table or view of it, as JSON |
-/// | `number/next-table` | the id of the next table |
-/// | `number/log-start` | the first LSN that is needed |
-/// | `number/log-version` | ``logVersion`` of the state that the log was begun by; missing is 1 |
-/// | `number/last-timestamp` | given out to writes that the log has forgotten, and to changes of the schema; in microseconds |
-/// | `setting/<name>` | what was set other than it begins |
+/// | `table/<keyspace>/<name>` | a table or view, as JSON |
+/// | `number/next-table` | the next table ID |
+/// | `number/log-start` | the LSN at which replay starts |
+/// | `number/log-version` | the ``logVersion`` that started the log; 1 if missing |
+/// | `number/last-timestamp` | the latest timestamp (µs) of schema changes and flushed writes |
+/// | `setting/<name>` | a setting that differs from its default |
 ///
-/// Every change is durable before it is answered. Keyspaces of version 1 have their tables in their
-/// own value; the first change splits them.
+/// Every change is durable before it is acknowledged. Version 1 embeds a keyspace's tables in its
+/// value; the first change to the keyspace moves them to their own keys.
 final class SchemaStore {
   private static let keyspacePrefix = "keyspace/"
   private static let tablePrefix = "table/"
-  /// In logs of version 1, positions may stand for records that were lost and for others since. A
-  /// record with a key of more than ``unsoundKeySizeBytesMax`` ended the process and never counted.
+  /// A version 1 log could reuse the positions of lost records. In such a log, a record with a key
+  /// longer than ``unsoundKeySizeBytesMax`` crashed the process and never took effect.
   private static let logVersion: Int64 = 2
   static let unsoundKeySizeBytesMax = 64 << 10
 
   private let tree: LSMTree
-  /// Whether the log's positions and keys can be relied on.
+  /// Whether the log's positions and keys are reliable. They are not in a version 1 log.
   private(set) var hasSoundLog = true
-  /// Nothing has ever been written.
+  /// Whether nothing has been written to the store yet.
   private var isNew: Bool
-  /// Keyspaces that hold their tables in their own value.
+  /// Keyspaces that still embed their tables in their own value, as in version 1.
   private var undivided: Set<String> = []
 
   init(_ disk: any Disk) throws(StorageError) {
@@ -62,7 +62,7 @@ final class SchemaStore {
     return catalog
   }
 
-  /// Reads every definition whose key begins so, with the rest of its key.
+  /// Calls `read` for each definition under a key prefix, with the remainder of its key.
   private func visit(
     _ prefix: String, _ read: (String, JSON) throws(SchemaFault) -> Void
   ) throws(StorageError) {
@@ -81,8 +81,8 @@ final class SchemaStore {
     }
   }
 
-  /// Replaces what is different.
-  /// - Parameter timestamp: the last one given out.
+  /// Writes the differences between two catalogs.
+  /// - Parameter timestamp: the latest generated timestamp.
   func write(
     _ new: Catalog, insteadOf old: Catalog, lastTimestamp timestamp: Int64
   ) throws(StorageError) {
@@ -116,7 +116,7 @@ final class SchemaStore {
     }
   }
 
-  /// Puts one table into a keyspace, whatever else that holds.
+  /// Stores one table without rewriting the rest of its keyspace.
   func put(
     _ table: TableSchema, in catalog: Catalog, lastTimestamp timestamp: Int64
   ) throws(StorageError) {
@@ -150,7 +150,7 @@ final class SchemaStore {
   ) throws(StorageError) {
     Self.put(Int64(nextTableID), "next-table", in: &batch)
     Self.put(lastTimestamp, "last-timestamp", in: &batch)
-    // Before there is a table, there is nothing in the log.
+    // A new store has no tables yet, so its log is empty and can use the current version.
     if isNew { Self.put(Self.logVersion, "log-version", in: &batch) }
     try tree.write(batch)
     isNew = false
@@ -187,7 +187,7 @@ final class SchemaStore {
     get throws(StorageError) { try number("last-timestamp") }
   }
 
-  /// The log begins anew: what it knew of the clock is kept here.
+  /// Records a new start of the log, along with the latest timestamp from the discarded records.
   func setLogStart(_ lsn: UInt64, lastTimestamp: Int64) throws(StorageError) {
     var batch = WriteBatch()
     Self.put(Int64(clamping: lsn), "log-start", in: &batch)

@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// The tree of one table.
+/// The LSM tree of one table.
 final class TableTree {
   private(set) var table: TableSchema
   let tree: LSMTree
@@ -9,7 +9,7 @@ final class TableTree {
   /// No range tombstone is newer than this. Nil until it is needed.
   private var rangeTombstoneTimestampMax: Int64?
 
-  /// - Parameter names: the tree's files that there are.
+  /// - Parameter names: the names of the tree's existing files.
   init(
     _ table: TableSchema, _ environment: Environment, names: [String]
   ) throws(StorageError) {
@@ -20,7 +20,8 @@ final class TableTree {
     options.log = .owner
     options.backgroundWork = .manual
     options.compaction = table.properties.compactionStrategy
-    // The tree would flush in the middle of a write; the store does it before, and sooner.
+    // Keep the tree from flushing in the middle of a write. The store flushes earlier, before a
+    // write.
     options.memtableSizeBytesMax = 2 * CellStore.memtableSizeBytesMax
     options.filterKey = .prefix(sizeBytes: StorageKey.filterSizeBytes)
     options.tombstoneGraceMilliseconds = Self.graceMilliseconds(table)
@@ -35,7 +36,7 @@ final class TableTree {
 
   static func name(_ id: UInt32) -> String { "table-" + Hexadecimal.text(of: id) }
 
-  /// The table that a file belongs to.
+  /// The ID of the table that a file belongs to.
   static func id(ofFile name: String) -> UInt32? {
     guard name.hasPrefix("table-") else { return nil }
     return UInt32(name.dropFirst("table-".count).prefix(8), radix: 16)
@@ -49,11 +50,11 @@ final class TableTree {
     table = changed
   }
 
-  /// Changes whenever the set of SSTables does.
+  /// A counter that changes whenever the set of SSTables changes.
   var mergeCount: Int { tree.writeCounters.flushCount + tree.writeCounters.compactionCount }
 
-  /// The range tombstones that may hide a write with some timestamp to some keys. Listing them is
-  /// slow, and a write with the current time has none.
+  /// The range tombstones that may shadow a write to `range` at `timestamp`. Listing them is slow,
+  /// so it is skipped for a write that is newer than all of them.
   func rangeTombstones(over range: KeyRange, hiding timestamp: Int64) -> [Mutation.Change] {
     let newest =
       rangeTombstoneTimestampMax ?? tree.rangeDeletes(from: [], to: [0xFF]).map(\.timestamp).max()
@@ -68,10 +69,12 @@ final class TableTree {
 
   // MARK: - Writing
 
-  /// Does what is due before a write, so that the write itself needs no disk.
+  /// Performs pending flush and compaction work before a write, so that the write itself needs no
+  /// I/O.
   func prepare(changeCount: Int) throws(StorageError) {
     if tree.memtableSizeBytes >= CellStore.memtableSizeBytesMax {
-      // The one before it is a table by now, unless changes were few and large.
+      // The previous memtable has normally been flushed by now, unless the changes were few and
+      // large.
       if tree.isFlushing { try tree.flush() } else { try tree.startFlush() }
     }
     try tree.step(maxEntries: changeCount * CellStore.mergedEntriesPerChange)
@@ -91,7 +94,7 @@ final class TableTree {
     try tree.write(batch, position: position)
   }
 
-  /// Brings back what the log holds.
+  /// Reapplies a mutation from the commit log during recovery.
   func replay(_ part: Mutation.Part, position: UInt64) throws(StorageError) {
     try prepare(changeCount: part.changes.count)
     try apply(part, position: position)
@@ -106,14 +109,14 @@ final class TableTree {
 }
 
 extension TableProperties {
-  /// What `WITH bloom_filter_fp_chance = …` takes: `-ln p / (ln 2)²`.
+  /// The Bloom filter bits per key for `bloom_filter_fp_chance` p: `-ln p / (ln 2)²`.
   var bloomBitsPerKey: Int {
     let chance = self["bloom_filter_fp_chance"].flatMap { Double($0) } ?? 0.01
     guard chance > 0, chance < 1 else { return 0 }
     return Int((-Math.log(chance) / (0.693_147 * 0.693_147)).rounded(.up))
   }
 
-  /// What `WITH compaction = {…}` asks for.
+  /// The compaction strategy that `WITH compaction = {…}` selects.
   var compactionStrategy: CompactionStrategy {
     let text = self["compaction"] ?? ""
     // Unified compaction is approximated by the strategy that its first level resembles.
@@ -142,10 +145,10 @@ extension TableProperties {
     return .timeWindow(options)
   }
 
-  /// More units than any clock will count.
+  /// A cap on `compaction_window_size`, far above any practical value.
   private static let windowSizeMax: Int64 = 1 << 20
 
-  /// A number in the text of a map of options.
+  /// Extracts an integer option from the CQL text of an option map.
   private func option(_ name: String, in text: String) -> Int? {
     optionText(name, in: text).flatMap { Int($0) }
   }

@@ -5,7 +5,7 @@ import EngineAPI
 /// A syntax error is stored and thrown when the statement runs, so a request with invalid text is
 /// counted, recorded and reported like any other failed request.
 package struct CQLStatement: Sendable {
-  /// Positioned at the first token.
+  /// A parser positioned at the first token.
   let parser: CQLParser
   let parsed: Result<ParsedStatement, EngineError>
 

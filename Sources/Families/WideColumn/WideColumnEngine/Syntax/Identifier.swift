@@ -1,18 +1,18 @@
 import EngineAPI
 
-/// A name as the statement gives it: folded to lower case unless it was quoted.
+/// An identifier, folded to lowercase unless it was quoted.
 struct Identifier: Equatable, Sendable {
   var text: String
   var span: SourceSpan
 }
 
-/// A name that may say its keyspace: of a table, a view, an index, a type or a function.
+/// The name of a table, view, index, type or function, with an optional keyspace.
 struct QualifiedName: Equatable, Sendable {
-  /// Nil if the session's keyspace is meant.
+  /// Nil for the session's current keyspace.
   var keyspace: String?
   var name: String
   var span: SourceSpan
 
-  /// `ks.name`, or `name` alone.
+  /// `keyspace.name`, or just `name` if it is unqualified.
   var text: String { keyspace.map { "\($0).\(name)" } ?? name }
 }

@@ -7,9 +7,10 @@ struct Attributes: Equatable, Sendable {
 /// `INSERT INTO …`
 struct InsertStatement: Equatable, Sendable {
   enum Source: Equatable, Sendable {
-    /// The counts may differ: that is for whoever executes it to refuse.
+    /// The column and value counts may differ. The planner rejects that.
     case values(columns: [Identifier], terms: [Term])
-    /// A string or a marker. What the text leaves out becomes null unless it is to stay unset.
+    /// A JSON string or a bind marker. Omitted columns become null unless `DEFAULT UNSET` was
+    /// given.
     case json(Term, defaultsToUnset: Bool)
   }
 
@@ -41,7 +42,7 @@ struct UpdateStatement: Equatable, Sendable {
     var column: Identifier
     var change: Change
 
-    /// Whether one statement can hold this assignment and a later one.
+    /// Whether this assignment and a later one can appear in the same statement.
     func isCompatible(with other: Assignment) -> Bool {
       guard column.text == other.column.text else { return true }
       switch (change, other.change) {
@@ -69,16 +70,16 @@ struct DeleteStatement: Equatable, Sendable {
     case field(Identifier, Identifier)
   }
 
-  /// Empty if whole rows go.
+  /// The columns, elements or fields to delete; empty to delete whole rows.
   var targets: [Target]
   var table: QualifiedName
-  /// Only a timestamp is possible.
+  /// A DELETE can have a timestamp but no TTL.
   var attributes: Attributes
   var relations: [Relation]
   var condition: ModificationCondition
 }
 
-/// A statement that writes.
+/// An INSERT, UPDATE or DELETE.
 enum Modification: Equatable, Sendable {
   case insert(InsertStatement)
   case update(UpdateStatement)

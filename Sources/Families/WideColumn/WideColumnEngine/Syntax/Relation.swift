@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A comparison in a WHERE or an IF clause.
+/// A comparison operator in a WHERE or IF clause.
 enum RelationOperator: String, Equatable, Sendable {
   case equal = "="
   case notEqual = "!="
@@ -22,10 +22,10 @@ enum RelationOperator: String, Equatable, Sendable {
   }
 }
 
-/// What the right side of a comparison holds.
+/// The right side of a comparison.
 enum RelationValue: Equatable, Sendable {
   case term(Term)
-  /// `IN (a, b)`; each is a tuple where the left side is one. May be empty.
+  /// `IN (a, b)`. The list may be empty, and its terms are tuples if the left side is a tuple.
   case list([Term])
   /// `IN ?`
   case marker(Term)
@@ -41,13 +41,13 @@ struct Relation: Equatable, Sendable {
     case tuple([Identifier])
     /// `token(a, b) > 10`
     case token([Identifier])
-    /// `expr(index, 'what it is asked')`
+    /// A custom index expression: `expr(index, 'query')`.
     case index(Identifier)
   }
 
   var left: Left
   var comparison: RelationOperator
-  /// For `IS NOT` it is the term `null`.
+  /// The right side, which is the term `null` for `IS NOT`.
   var value: RelationValue
   var span: SourceSpan
 }
@@ -67,7 +67,7 @@ struct Condition: Equatable, Sendable {
   var value: RelationValue
   var span: SourceSpan
 
-  /// The column that the condition looks at.
+  /// The column that the condition tests.
   var column: Identifier {
     switch left {
     case .column(let name), .element(let name, _), .field(let name, _): name
@@ -75,7 +75,7 @@ struct Condition: Equatable, Sendable {
   }
 }
 
-/// What must hold for a modification to be applied.
+/// The IF clause of a modification.
 enum ModificationCondition: Equatable, Sendable {
   case none
   case ifExists

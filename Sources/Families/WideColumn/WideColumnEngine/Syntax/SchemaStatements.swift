@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// One `name = value` of a WITH clause, in the order written.
+/// One `name = value` pair of a WITH clause.
 struct Property: Equatable, Sendable {
   enum Value: Equatable, Sendable {
     /// A constant as text: `'x'` without quotes, `0.1`, `true`.
@@ -21,12 +21,12 @@ struct Property: Equatable, Sendable {
 /// `CREATE KEYSPACE` and `ALTER KEYSPACE`.
 struct KeyspaceDefinition: Equatable, Sendable {
   var name: Identifier
-  /// IF NOT EXISTS, or IF EXISTS for an alteration.
+  /// Whether CREATE has IF NOT EXISTS, or ALTER has IF EXISTS.
   var isTolerant: Bool
   var properties: [Property]
 }
 
-/// What stands behind WITH for a table or a view.
+/// The WITH clause of a table or a materialized view.
 struct TableOptions: Equatable, Sendable {
   var properties: [Property] = []
   var clusteringOrder: [SelectStatement.Ordering] = []
@@ -50,7 +50,7 @@ struct TableDefinition: Equatable, Sendable {
   var name: QualifiedName
   var toleratesExisting: Bool
   var columns: [Column]
-  /// As many as were written; exactly one is right.
+  /// All PRIMARY KEY definitions in the statement. A valid statement has exactly one.
   var primaryKeys: [PrimaryKeyDefinition]
   var options: TableOptions
 }
@@ -60,7 +60,7 @@ struct TableAlteration: Equatable, Sendable {
   enum Change: Equatable, Sendable {
     case alterType(Identifier, TypeName)
     case add([TableDefinition.Column])
-    /// With the timestamp of `USING TIMESTAMP`.
+    /// `DROP columns`, with an optional `USING TIMESTAMP`.
     case drop([Identifier], timestamp: Term?)
     case rename([Renaming])
     case options(TableOptions)
@@ -68,14 +68,14 @@ struct TableAlteration: Equatable, Sendable {
   }
 
   var name: QualifiedName
-  /// IF EXISTS before the name.
+  /// Whether IF EXISTS precedes the table name.
   var toleratesAbsence: Bool
-  /// `ADD IF NOT EXISTS`, or IF EXISTS after DROP or RENAME.
+  /// Whether the change has `ADD IF NOT EXISTS`, or IF EXISTS after DROP or RENAME.
   var isChangeTolerant: Bool
   var change: Change
 }
 
-/// `a TO b`
+/// A rename of a column or field: `a TO b`.
 struct Renaming: Equatable, Sendable {
   var old: Identifier
   var new: Identifier
@@ -102,9 +102,9 @@ struct UserTypeAlteration: Equatable, Sendable {
   }
 
   var name: QualifiedName
-  /// IF EXISTS before the name.
+  /// Whether IF EXISTS precedes the type name.
   var toleratesAbsence: Bool
-  /// `ADD IF NOT EXISTS`, or IF EXISTS after DROP or RENAME.
+  /// Whether the change has `ADD IF NOT EXISTS`, or IF EXISTS after DROP or RENAME.
   var isChangeTolerant: Bool
   var change: Change
 }
@@ -113,7 +113,7 @@ struct UserTypeAlteration: Equatable, Sendable {
 struct IndexDefinition: Equatable, Sendable {
   struct Target: Equatable, Sendable {
     enum Kind: String, Equatable, Sendable {
-      /// The column's value, or what `values(…)` would say for a collection.
+      /// A bare column name. For a collection, this is equivalent to `values(…)`.
       case simple
       case values, keys, entries, full
     }
@@ -122,7 +122,7 @@ struct IndexDefinition: Equatable, Sendable {
     var column: Identifier
   }
 
-  /// Nil if the server is to choose one.
+  /// Nil if the server should generate the index name.
   var name: QualifiedName?
   var toleratesExisting: Bool
   var table: QualifiedName
@@ -132,7 +132,7 @@ struct IndexDefinition: Equatable, Sendable {
   var isCustom: Bool
   var properties: [Property]
 
-  /// Whether it asks for the secondary index that Cassandra has always had.
+  /// Whether it defines a legacy secondary index.
   var isLegacy: Bool {
     !isCustom && (customClass?.lowercased() ?? Self.legacyClass) == Self.legacyClass
   }
@@ -151,7 +151,7 @@ struct ViewDefinition: Equatable, Sendable {
   var options: TableOptions
 }
 
-/// `CREATE FUNCTION` and `CREATE AGGREGATE`: read, and refused by whoever executes it.
+/// `CREATE FUNCTION` or `CREATE AGGREGATE`. Both are parsed, and rejected at execution.
 struct FunctionDefinition: Equatable, Sendable {
   struct Aggregate: Equatable, Sendable {
     var arguments: [TypeName]
@@ -160,24 +160,24 @@ struct FunctionDefinition: Equatable, Sendable {
   }
 
   var name: QualifiedName
-  /// OR REPLACE
+  /// Whether the statement has OR REPLACE.
   var replaces: Bool
-  /// IF NOT EXISTS
+  /// Whether the statement has IF NOT EXISTS.
   var toleratesExisting: Bool
-  /// Nil for a function.
+  /// The aggregate's signature; nil for CREATE FUNCTION.
   var aggregate: Aggregate?
 }
 
-/// `CREATE TRIGGER` and, without a class, `DROP TRIGGER`.
+/// `CREATE TRIGGER`, or `DROP TRIGGER` if `className` is nil.
 struct TriggerStatement: Equatable, Sendable {
   var name: Identifier
   var table: QualifiedName
-  /// IF NOT EXISTS, or IF EXISTS.
+  /// Whether the statement has IF NOT EXISTS or IF EXISTS.
   var isTolerant: Bool
   var className: String?
 }
 
-/// What `DROP` drops.
+/// The kind of schema object in a `DROP` statement.
 enum DroppedKind: String, Equatable, Sendable {
   case keyspace = "KEYSPACE"
   case table = "TABLE"

@@ -2,9 +2,9 @@ import EngineAPI
 
 /// `SELECT … FROM …`
 struct SelectStatement: Equatable, Sendable {
-  /// What the rows are made of.
+  /// The selection clause.
   enum Selection: Equatable, Sendable {
-    /// `*`
+    /// `SELECT *`
     case all
     case items([SelectItem])
   }
@@ -28,17 +28,17 @@ struct SelectStatement: Equatable, Sendable {
   var allowsFiltering: Bool
 }
 
-/// A selector and the name that its column is given.
+/// A selector with an optional alias.
 struct SelectItem: Equatable, Sendable {
   var selector: Selector
   var alias: Identifier?
 }
 
-/// What a column of the result is made of.
+/// An expression that computes one result column.
 struct Selector: Equatable, Sendable {
   indirect enum Kind: Equatable, Sendable {
     case column(Identifier)
-    /// A constant, a marker, or a collection of them.
+    /// A constant, a bind marker, or a collection of them.
     case term(Term)
     /// `count(*)` and `count(1)`
     case countRows
@@ -50,10 +50,10 @@ struct Selector: Equatable, Sendable {
     case field(Selector, Identifier)
     /// `m['key']`
     case element(Selector, Term)
-    /// `m['a'..'c']`, either end open
+    /// A collection slice, `m['a'..'c']`. Either bound may be omitted.
     case slice(Selector, from: Term?, to: Term?)
     case list([Selector])
-    /// Also `{}`.
+    /// A set literal, including the empty literal `{}`.
     case set([Selector])
     case map([MapEntry])
     case tuple([Selector])

@@ -1,11 +1,11 @@
-/// A command of cqlsh, which ends with its line.
+/// A cqlsh command, which ends at the end of the line.
 enum ShellCommand: Equatable, Sendable {
-  /// What `DESCRIBE` is asked about.
+  /// The target of a `DESCRIBE` command.
   enum Description: Equatable, Sendable {
     case cluster
     case schema(full: Bool)
     case keyspaces
-    /// Nil for the session's own; `ONLY` leaves out what is in it.
+    /// A keyspace, or the current one if the name is nil. `ONLY` omits the keyspace's contents.
     case keyspace(String?, isOnly: Bool)
     case tables
     case table(QualifiedName)
@@ -17,28 +17,29 @@ enum ShellCommand: Equatable, Sendable {
     case function(QualifiedName)
     case aggregates
     case aggregate(QualifiedName)
-    /// A keyspace, a table, an index or a view: whatever has this name.
+    /// A bare name, which can refer to a keyspace, table, index or view.
     case anything(QualifiedName)
   }
 
-  /// WITH INTERNALS adds the ids of tables.
+  /// `DESCRIBE`. WITH INTERNALS adds the table IDs.
   case describe(Description, hasInternals: Bool)
-  /// Nil asks for the current one. The text is as typed, in upper case.
+  /// `CONSISTENCY`, with the level in uppercase; nil shows the current level.
   case consistency(String?)
   case serialConsistency(String?)
-  /// Nil asks whether it is on.
+  /// `TRACING ON` or `TRACING OFF`; nil shows the current setting.
   case tracing(Bool?)
   case expand(Bool?)
   case paging(Paging?)
-  /// The topics asked for.
+  /// `HELP`, with the requested topics.
   case help([String])
   case clear
   case exit
   /// `SHOW VERSION`, `SHOW HOST`, `SHOW SESSION …`
   case show(String)
-  /// The rest of the line: see ``NodetoolCommand``.
+  /// `nodetool`, with the rest of the line. See ``NodetoolCommand``.
   case nodetool([UInt8])
-  /// One that this shell does elsewhere or not at all: `SOURCE`, `COPY`, `CAPTURE`, `LOGIN`.
+  /// A command that the workbench handles or that is unsupported: `SOURCE`, `COPY`, `CAPTURE`,
+  /// `LOGIN`.
   case unsupported(String)
 
   enum Paging: Equatable, Sendable {

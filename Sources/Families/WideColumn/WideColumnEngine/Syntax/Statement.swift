@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// One statement of CQL, or one command of cqlsh.
+/// A CQL statement or a cqlsh command.
 enum Statement: Equatable, Sendable {
   case select(SelectStatement)
   case insert(InsertStatement)
@@ -21,20 +21,20 @@ enum Statement: Equatable, Sendable {
   case createFunction(FunctionDefinition)
   case drop(DropStatement)
   case trigger(TriggerStatement)
-  /// Roles, users and permissions: accepted without effect, as there is no authorization. The text
-  /// names it: `CREATE ROLE`.
+  /// A role, user or permission statement, with its name, such as `CREATE ROLE`. It has no effect,
+  /// because there is no authorization.
   case authorization(String)
-  /// Recognised, and refused when executed.
+  /// A statement that is recognized by the parser and rejected at execution.
   case unsupported(String, span: SourceSpan)
   case shell(ShellCommand)
 }
 
-/// A statement with what the parser found out about it.
+/// A statement's syntax tree, with the metadata that the parser collected.
 struct ParsedStatement: Equatable, Sendable {
   var statement: Statement
-  /// The names of its markers in order; nil for `?`.
+  /// The names of the bind markers, in order; nil for `?`.
   var markers: [String?]
-  /// The quoted names in it that name a keyspace, in text order.
+  /// The quoted identifiers that name a keyspace, in source order.
   var quotedKeyspaces: [Identifier]
   var consistency: ConsistencyClause?
 }

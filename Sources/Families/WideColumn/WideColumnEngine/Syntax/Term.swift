@@ -1,15 +1,16 @@
 import EngineAPI
 
-/// A value as written in a statement: a constant, a marker, a call, a collection, a sum.
+/// A value expression in a statement: a constant, bind marker, call, literal or arithmetic
+/// operation.
 struct Term: Equatable, Sendable {
   indirect enum Kind: Equatable, Sendable {
     case null
     case constant(Constant)
-    /// `?` or `:name`; the index counts the markers of the statement from 0.
+    /// A bind marker, `?` or `:name`, with its zero-based index in the statement.
     case marker(index: Int, name: String?)
     case call(QualifiedName, [Term])
     case list([Term])
-    /// Also `{}`, which is an empty map where a map is wanted.
+    /// A set literal. `{}` also parses as a set, and becomes an empty map where a map is expected.
     case set([Term])
     case map([MapEntry])
     case tuple([Term])
@@ -26,7 +27,7 @@ struct Term: Equatable, Sendable {
     var value: Term
   }
 
-  /// One field of a user type's literal.
+  /// One field of a user type literal.
   struct FieldEntry: Equatable, Sendable {
     var name: Identifier
     var value: Term
@@ -36,18 +37,18 @@ struct Term: Equatable, Sendable {
   var span: SourceSpan
 }
 
-/// A constant as written; its type is found from where it stands.
+/// A constant as written. Its type is inferred from the context.
 struct Constant: Equatable, Sendable {
   enum Kind: Equatable, Sendable {
     case string, integer, uuid, float, boolean, hexadecimal, duration
   }
 
   var kind: Kind
-  /// The text with its quotes taken off (strings), otherwise as written.
+  /// The source text, with the quotes removed if it is a string.
   var text: String
 }
 
-/// The arithmetic operators of Cassandra 4.0, loosest first.
+/// The arithmetic operators of Cassandra 4.0, from lowest to highest precedence.
 enum ArithmeticOperator: String, Equatable, Sendable {
   case plus = "+"
   case minus = "-"
@@ -55,7 +56,7 @@ enum ArithmeticOperator: String, Equatable, Sendable {
   case divide = "/"
   case remainder = "%"
 
-  /// The function that carries it out, as messages name it.
+  /// The name of Cassandra's function for the operator, for error messages.
   var functionName: String {
     switch self {
     case .plus: "_add"

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// A type as written, before its user types are looked up.
+/// A type as written, before user types are resolved.
 struct TypeName: Equatable, Sendable {
   indirect enum Kind: Equatable, Sendable {
-    /// A native type, `counter` and `duration` included.
+    /// A native type, including `counter` and `duration`.
     case native(CQLType)
     case list(TypeName)
     case set(TypeName)
@@ -12,7 +12,7 @@ struct TypeName: Equatable, Sendable {
     case vector(TypeName, dimension: Int)
     case user(QualifiedName)
     case frozen(TypeName)
-    /// A type by the name of its class: `'org.apache.cassandra.db.marshal.Int32Type'`.
+    /// A type given by its Java class name: `'org.apache.cassandra.db.marshal.Int32Type'`.
     case custom(String)
   }
 

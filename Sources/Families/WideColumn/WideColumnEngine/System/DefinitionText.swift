@@ -1,10 +1,10 @@
 import DataFormats
 
-/// Definitions as cqlsh's DESCRIBE writes them.
+/// Generates the CREATE statements that cqlsh's DESCRIBE prints.
 ///
 /// **Source:** Cassandra 4.0, `SchemaCQLHelper` and cqlsh.
 struct DefinitionText {
-  /// Whether tables are shown with their ids, which WITH INTERNALS asks for.
+  /// Whether to include table IDs, for WITH INTERNALS.
   var hasInternals = false
 
   private func quoted(_ name: String) -> String { CQLType.quotedIfNeeded(name) }
@@ -84,7 +84,7 @@ struct DefinitionText {
       """
   }
 
-  /// A table or view with what hangs on it.
+  /// A view, or a table followed by its indexes and views.
   func elements(of table: TableSchema, in keyspace: KeyspaceSchema?) -> [SchemaElement] {
     func element(_ kind: SchemaElement.Kind, _ name: String, _ text: String) -> SchemaElement {
       SchemaElement(keyspace: table.keyspace, kind: kind, name: name, definition: text)
@@ -95,7 +95,7 @@ struct DefinitionText {
       + (keyspace?.views(of: table.name) ?? []).map { element(.view, $0.name, view($0)) }
   }
 
-  /// A keyspace with all that is in it.
+  /// A keyspace followed by its types, tables, indexes and views.
   func elements(of keyspace: KeyspaceSchema) -> [SchemaElement] {
     [element(of: keyspace)] + keyspace.typeOrder.compactMap { keyspace.types[$0] }.map(element)
       + keyspace.sortedTables.flatMap { elements(of: $0, in: keyspace) }
@@ -113,9 +113,9 @@ struct DefinitionText {
   }
 }
 
-/// Something of the schema, and the statement that makes it.
+/// A schema object and its CREATE statement.
 struct SchemaElement: Equatable {
-  /// As Cassandra's DESCRIBE names it.
+  /// The object kinds, with the names that Cassandra's DESCRIBE uses.
   enum Kind: String {
     case keyspace, type, table, index
     case view = "materialized_view"

@@ -1,12 +1,11 @@
-/// The columns of the system's tables.
+/// The column definitions of the system tables.
 extension VirtualTables {
   struct Definition {
     typealias Columns = [(String, CQLType)]
 
     var keyspace: String
     var name: String
-    /// How many of the first columns are the partition key, and how many behind them the clustering
-    /// key.
+    /// The numbers of partition key columns and clustering columns, which come first in that order.
     var keyCounts: (partition: Int, clustering: Int)
     var columns: Columns
 
@@ -22,7 +21,7 @@ extension VirtualTables {
   private static let textList = CQLType.list(.text, isFrozen: true)
   private static let texts = CQLType.set(.text, isFrozen: false)
 
-  /// The options of a table or view, in the order of their names.
+  /// The columns for the options of a table or view, sorted by name.
   static let optionColumns: Definition.Columns = [
     ("additional_write_policy", .text), ("bloom_filter_fp_chance", .double), ("caching", textMap),
     ("cdc", .boolean), ("comment", .text), ("compaction", textMap), ("compression", textMap),

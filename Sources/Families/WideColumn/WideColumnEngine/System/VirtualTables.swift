@@ -1,17 +1,16 @@
-/// The tables of the system's keyspaces: what drivers and cqlsh look at, made up when it is read.
+/// The system tables that drivers and cqlsh query. Their rows are generated on each read.
 ///
 /// **Source:** Cassandra 4.0, `SchemaKeyspace`, `SystemKeyspace`, `TraceKeyspace` and
-/// `VirtualSchemaKeyspace`. **Differs:** tables that only servers of a cluster have use for are
-/// left out.
+/// `VirtualSchemaKeyspace`. **Differs:** tables that only the servers of a cluster use are omitted.
 enum VirtualTables {
   static let keyspaces = storedKeyspaces + virtualKeyspaces
 
-  /// Those that Cassandra keeps on the disk like any other.
+  /// The system keyspaces that Cassandra stores on disk.
   static let storedKeyspaces = [
     "system", "system_schema", "system_auth", "system_traces", "system_distributed",
   ]
 
-  /// Those that it makes up, too, and tells of in a place of their own.
+  /// The keyspaces that are virtual in Cassandra too, which lists them in `system_virtual_schema`.
   static let virtualKeyspaces = ["system_views", "system_virtual_schema"]
 
   static func isSystem(_ keyspace: String) -> Bool { keyspaces.contains(keyspace) }
@@ -28,7 +27,7 @@ enum VirtualTables {
     return schema
   }
 
-  /// Ids that no stored table gets.
+  /// The first ID of the range that is reserved for system tables.
   private static let firstID: UInt32 = 0xFFFF_0000
 
   static let tables: [TableSchema] = definitions.enumerated().map { index, definition in
@@ -46,11 +45,11 @@ enum VirtualTables {
   }
 }
 
-/// A row of a made-up table: a value for each slot.
+/// A row of a virtual table, with one value per slot.
 struct VirtualRow {
   var values: [[UInt8]?]
 
-  /// - Parameter cells: by the names of their columns; a text is encoded, others are as they are.
+  /// - Parameter cells: the serialized values, keyed by column name.
   init(_ cells: [String: [UInt8]?], of table: TableSchema) {
     values = table.columns.map { cells[$0.name] ?? nil }
   }
@@ -68,7 +67,7 @@ struct VirtualRow {
       table: table, partition: PartitionKey(values: key), staticRow: nil, row: row)
   }
 
-  /// What orders rows as a stored table would.
+  /// A sort key that orders rows as in a stored table.
   func order(in table: TableSchema) -> [UInt8] {
     let view = view(in: table)
     return table.rowPrefix(in: view.partition.prefix, clustering: view.row?.clustering ?? [])

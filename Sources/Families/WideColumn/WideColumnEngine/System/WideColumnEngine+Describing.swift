@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// DESCRIBE.
+/// The DESCRIBE command.
 extension WideColumnEngine {
   func describe(
     _ description: ShellCommand.Description, hasInternals: Bool, _ context: StatementContext
@@ -33,7 +33,7 @@ extension WideColumnEngine {
   static let partitioner = "Murmur3Partitioner"
   static let snitch = "SimpleSnitch"
 
-  /// What a description is about that does not only list names.
+  /// The schema objects that a DESCRIBE prints; empty for the forms that only list names.
   func elements(
     of description: ShellCommand.Description, hasInternals: Bool, _ context: StatementContext
   ) throws(EngineError) -> [SchemaElement] {
@@ -87,7 +87,7 @@ extension WideColumnEngine {
     return keyspace
   }
 
-  /// Names of one keyspace, or of all with their keyspaces in front.
+  /// Lists the names in one keyspace, or in every keyspace under a heading.
   private func listed(
     _ keyspace: String?, _ names: (KeyspaceSchema) -> [String]
   ) -> String {

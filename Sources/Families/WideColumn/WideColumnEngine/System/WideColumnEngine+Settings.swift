@@ -1,9 +1,10 @@
 import EngineAPI
 import Storage
 
-/// `UPDATE system_views.settings SET value = 'batch' WHERE name = 'commitlog_sync'`
+/// Changes settings through statements such as `UPDATE system_views.settings SET value = 'batch'
+/// WHERE name = 'commitlog_sync'`.
 extension WideColumnEngine {
-  /// - Returns: whether the modification was one of a setting.
+  /// - Returns: whether the modification was an update of a setting.
   func changeSetting(_ plan: ModificationPlan) throws(EngineError) -> Bool {
     guard plan.table.keyspace == "system_views", plan.table.name == "settings",
       plan.kind == .update, case .set(let value?) = plan.changes.first?.change,

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// What the made-up tables hold.
+/// Generates the contents of the system tables.
 extension WideColumnEngine {
-  /// The rows of a made-up table, in the order of their keys; nil for a table that is stored.
+  /// The rows of a virtual table in key order; nil for a stored table.
   func virtualRows(of table: TableSchema) -> [VirtualRow]? {
     guard VirtualTables.isSystem(table.keyspace) else { return nil }
     let cells = table.keyspace == "system_virtual_schema" ? virtualCells(table) : cells(table)
@@ -40,7 +40,7 @@ extension WideColumnEngine {
     }
   }
 
-  /// What there is besides what `system_schema` tells of.
+  /// The rows of `system_virtual_schema`, which describes the keyspaces that `system_schema` omits.
   private func virtualCells(_ table: TableSchema) -> [[String: [UInt8]?]] {
     let tables = VirtualTables.tables.filter {
       VirtualTables.virtualKeyspaces.contains($0.keyspace)
@@ -59,7 +59,7 @@ extension WideColumnEngine {
     _ cells: (KeyspaceSchema) -> [[String: [UInt8]?]]
   ) -> [[String: [UInt8]?]] { catalog.sortedKeyspaces.flatMap(cells) }
 
-  /// What can be changed while the engine runs.
+  /// The rows of `system_views.settings`.
   var settings: [(name: String, value: String)] {
     [
       ("commitlog_sync", store.log.policy.rawValue),
@@ -82,7 +82,7 @@ extension WideColumnEngine {
     ]
   }
 
-  /// Another one for every schema.
+  /// Computes the schema version as a hash of the whole schema.
   func newSchemaVersion() -> [UInt8] {
     let parts = catalog.sortedKeyspaces.flatMap { keyspace in
       [.string(keyspace.name), SchemaCodec.json(keyspace)]
@@ -128,13 +128,13 @@ private func list(_ texts: [String]) -> [UInt8] {
   Composite.value(ofElements: texts.map(bytes))
 }
 
-/// The options of `WITH`, each as its column has it.
+/// The table options, each serialized in the type of its `system_schema` column.
 private func optionCells(_ properties: TableProperties) -> [String: [UInt8]?] {
   let texts = Dictionary(properties.sorted.map { ($0.key, $0.value) }) { first, _ in first }
   var cells: [String: [UInt8]?] = [:]
   for (name, type) in VirtualTables.optionColumns {
     let text = texts[name] ?? "0"
-    // What stands in quotes, without them.
+    // Extract the quoted strings, without their quotes.
     let words = text.split(separator: "'", omittingEmptySubsequences: false).enumerated()
       .filter { $0.offset % 2 == 1 }.map { String($0.element) }
     cells[name] =

@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// The Java classes of types. The native protocol names a type by its class if it has no number.
+/// The Java class names of types. The native protocol identifies a type by its class if it has no
+/// type ID.
 ///
 /// **Source:** Cassandra 5.0, `TypeParser`.
 extension CQLType {
@@ -16,7 +17,7 @@ extension CQLType {
     ("ByteType", .tinyint), ("UUIDType", .uuid), ("IntegerType", .varint),
   ]
 
-  /// - Parameter name: without its package.
+  /// - Parameter name: the class name without its Java package.
   init?(nativeClass name: String) {
     guard let type = Self.nativeClasses.first(where: { $0.name == name })?.type else { return nil }
     self = type

@@ -1,8 +1,8 @@
 import EngineAPI
 
 extension CQLType {
-  /// The value of a JSON form, as `fromJson()`, `INSERT JSON` and bound parameters take it.
-  /// - Returns: nil for JSON's null.
+  /// Converts JSON to a serialized value, for `fromJson()`, `INSERT JSON` and bound parameters.
+  /// - Returns: nil for JSON null.
   /// - Throws: `InvalidRequestException` (`Expected an int value, but got a …`).
   func value(of json: JSON) throws(EngineError) -> [UInt8]? {
     if json == .null { return nil }
@@ -25,7 +25,8 @@ extension CQLType {
     }
   }
 
-  /// Collections may be given as texts that hold JSON: keys of JSON's objects are texts only.
+  /// Parses a collection given as a JSON string, which is allowed because object keys must be
+  /// strings.
   private func unwrapped(_ json: JSON) throws(EngineError) -> JSON {
     guard case .string(let text) = json else { return json }
     do throws(JSON.SyntaxError) { return try JSON(parsing: text) } catch {
@@ -160,7 +161,8 @@ extension CQLType {
     return Composite.value(ofFields: fields)
   }
 
-  /// The way back of ``jsonColumnName(_:)``: quoted names as they are, others in lower case.
+  /// The inverse of ``jsonColumnName(_:)``: quoted names keep their case, and others are
+  /// lowercased.
   static func columnName(ofJSON name: String) -> String {
     let bytes = Array(name.utf8)
     if bytes.count > 1, bytes.first == UInt8(ascii: "\""), bytes.last == UInt8(ascii: "\"") {
@@ -197,7 +199,7 @@ extension CQLType {
     return .invalidRequest("Expected \(wanted), but got a \(Self.javaDescription(json))")
   }
 
-  /// A value with its class, as Java would print them: `Integer: 1`.
+  /// A JSON value with its Java class, as Cassandra's errors print it: `Integer: 1`.
   private static func javaDescription(_ json: JSON) -> String {
     let className =
       switch json {
@@ -225,7 +227,7 @@ extension CQLType {
     }
   }
 
-  /// Elements of a set in order, each once.
+  /// Sorts and deduplicates the elements of a set.
   func sortedUnique(_ values: [[UInt8]]) -> [[UInt8]] {
     var result: [[UInt8]] = []
     for value in values.sorted(by: { compare($0, $1) < 0 }) {
@@ -235,7 +237,7 @@ extension CQLType {
     return result
   }
 
-  /// Entries of a map in order of their keys; of equal keys the last entry stays.
+  /// Sorts the entries of a map by key. For duplicate keys, the last entry wins.
   func sortedByKey(_ entries: [Composite.Entry]) -> [Composite.Entry] {
     let order = entries.indices.sorted { a, b in
       let order = compare(entries[a].key, entries[b].key)

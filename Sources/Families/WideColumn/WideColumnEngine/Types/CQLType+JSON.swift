@@ -3,7 +3,7 @@ import DateTime
 import EngineAPI
 
 extension CQLType {
-  /// A value as `toJson()` gives it. Also the text form of a cell:
+  /// Converts a value to JSON as `toJson()` does. A result cell's text is
   /// `json(v).serialized(spaced: true)`.
   func json(_ bytes: [UInt8]?) -> JSON {
     guard let bytes else { return .null }
@@ -30,13 +30,13 @@ extension CQLType {
     }
   }
 
-  /// A column's or a field's name as JSON's member: one that is not all lower case keeps quotes.
+  /// The JSON member name for a column or field. A name with uppercase letters keeps its quotes.
   static func jsonColumnName(_ name: String) -> String {
     let isFolded = name.utf8.allSatisfy { ASCII.lowercased($0) == $0 }
     return isFolded ? name : "\"\(name)\""
   }
 
-  /// Keys of JSON are texts: what is none is written as JSON in a text.
+  /// JSON keys must be strings, so any other map key is serialized as JSON inside a string.
   private func jsonMemberName(_ bytes: [UInt8]) -> String {
     let key = json(bytes)
     return key.stringValue ?? key.serialized(spaced: true)
@@ -53,7 +53,7 @@ extension CQLType {
     }
   }
 
-  /// A native value as text, without quotes; nil if it is empty.
+  /// Formats a native value as unquoted text; nil if the value is empty.
   func scalarText(_ bytes: [UInt8]) -> String? {
     switch self {
     case .ascii, .text: return String(decoding: bytes, as: UTF8.self)

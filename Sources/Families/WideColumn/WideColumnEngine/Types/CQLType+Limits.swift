@@ -1,12 +1,13 @@
 import EngineAPI
 
-/// A user type holds the types of its fields by value, and all code walks them recursively. So a
-/// chain of definitions, each using the one before it twice, must not grow without a limit.
+/// Size limits for user types. A user type embeds its field types by value and is traversed
+/// recursively, so a chain of definitions that each use the previous one twice would grow
+/// exponentially.
 extension UserType {
   private static let partCountMax = 20_000
   private static let depthMax = 200
 
-  /// - Throws: `InvalidRequestException` if the type is too large or too deep when written out.
+  /// - Throws: `InvalidRequestException` if the fully expanded type is too large or too deep.
   func checkSize() throws(EngineError) {
     var pending = [(type: CQLType.user(self), depth: 0)]
     var count = 0

@@ -1,8 +1,8 @@
 import EngineAPI
 
 extension CQLType {
-  /// Compares two values as Cassandra's type does: numbers by value, timeuuids by time, text by
-  /// bytes, collections and tuples part by part. Both are valid values of the type.
+  /// Compares two values in Cassandra's order: numbers by value, timeuuids by time, text by bytes,
+  /// and collections and tuples element by element. Both must be valid values of the type.
   /// - Returns: negative, zero or positive.
   func compare(_ a: [UInt8], _ b: [UInt8]) -> Int {
     if a == b { return 0 }
@@ -29,28 +29,29 @@ extension CQLType {
     a == b || hasEquivalentEncodings && compare(a, b) == 0
   }
 
-  /// Appends a value so that the order of bytes is the order of the type, or its reverse.
+  /// Appends a value in an order-preserving encoding, whose byte order matches the type's ascending
+  /// or descending order.
   ///
-  /// The form closes itself: values may follow each other, and none is a prefix of another. A
-  /// descending value is the complement of the ascending one.
+  /// The encoding is self-delimiting: values can be concatenated, and none is a prefix of another.
+  /// The descending encoding is the bitwise complement of the ascending one.
   ///
   /// | type | bytes |
   /// | --- | --- |
-  /// | ascii, text, blob, inet, duration | each 00 as 00 FF, closed by 00 01 |
-  /// | list, set, map, vector | 02 before each part, closed by 01 |
-  /// | tuple, user type | each field: 01 (null), or 02 and the field; 00 behind the last |
-  /// | every other | 01 (empty), 02 and the value, or 03 and bytes that are no value, escaped |
+  /// | ascii, text, blob, inet, duration | 00 escaped as 00 FF, terminated by 00 01 |
+  /// | list, set, map, vector | 02 before each element, terminated by 01 |
+  /// | tuple, user type | each field: 01 (null), or 02 and the field; terminated by 00 |
+  /// | all others | 01 (empty), 02 and the value, or 03 and the escaped bytes of an invalid value |
   ///
-  /// Values that the type holds for equal (decimals 1.0 and 1.00) have one form, and read back as
-  /// one of them.
+  /// Values that compare equal, such as the decimals 1.0 and 1.00, share one encoding and decode to
+  /// the same value.
   func appendOrdered(_ value: [UInt8], isDescending: Bool, to output: inout [UInt8]) {
     let start = output.count
     appendAscending(value, to: &output)
     if isDescending { for index in start..<output.count { output[index] = ~output[index] } }
   }
 
-  /// Reads what ``appendOrdered(_:isDescending:to:)`` wrote and moves `offset` behind it; nil if
-  /// the bytes are not of that form.
+  /// Decodes the output of ``appendOrdered(_:isDescending:to:)`` and advances `offset` past it; nil
+  /// if the bytes are malformed.
   func readOrdered(
     _ bytes: ArraySlice<UInt8>, isDescending: Bool, at offset: inout Int
   ) -> [UInt8]? {
@@ -66,11 +67,12 @@ extension CQLType {
     return CellPath.value(of: CellPath.element(value, of: self), self) != value
   }
 
-  /// What precedes a part of an ordered value.
+  /// The marker bytes of the order-preserving encoding.
   enum OrderedMark {
-    /// The end of a tuple: a field that is added to the type later does not change the form.
+    /// Terminates a tuple or user type, so that adding a field to the type does not change existing
+    /// encodings.
     static let end: UInt8 = 0
-    /// An empty value, a null field, the end of a collection.
+    /// Marks an empty value, a null field, or the end of a collection.
     static let absent: UInt8 = 1
     static let present: UInt8 = 2
     static let raw: UInt8 = 3
@@ -136,7 +138,7 @@ extension CQLType {
     return true
   }
 
-  /// The elements of a list, a set or a vector; nil if the bytes are no such value.
+  /// The elements of a list, set or vector; nil if the bytes are malformed.
   func elements(of value: [UInt8]) -> [[UInt8]]? {
     guard case .vector(let element, _) = self else { return Composite.elements(of: value) }
     return Composite.elements(ofVector: value, element)
@@ -148,7 +150,7 @@ extension CQLType {
     return Composite.value(ofVector: elements, element)
   }
 
-  /// The types of a tuple's or a user type's fields; none for any other type.
+  /// The field types of a tuple or user type; empty for any other type.
   var fieldTypes: [CQLType] {
     switch self {
     case .tuple(let fields): fields
@@ -157,7 +159,7 @@ extension CQLType {
     }
   }
 
-  /// The ordered form of a value that is not empty; nil if it is no value of the type.
+  /// The order-preserving encoding of a non-empty value; nil if the value is invalid for the type.
   private func orderedScalar(_ value: [UInt8]) -> [UInt8]? {
     if let size = fixedSizeBytes, value.count != size { return nil }
     switch self {
@@ -172,7 +174,7 @@ extension CQLType {
     }
   }
 
-  /// Sign flipped if positive, all bits if negative; every NaN is the greatest.
+  /// Flips the sign bit of a positive number and all bits of a negative one. NaN sorts last.
   private func orderedFloat(_ value: [UInt8]) -> [UInt8] {
     var value = value
     if self == .double, BigEndian.double(value)?.isNaN == true {
@@ -183,8 +185,8 @@ extension CQLType {
     return value[0] & 0x80 == 0 ? [value[0] | 0x80] + value[1...] : value.map(~)
   }
 
-  /// A timeuuid: its time, then the lower half byte by byte as signed. A uuid: its version, then of
-  /// version 1 the time, else the upper half, then the lower half.
+  /// A timeuuid sorts by time, then by its lower half as signed bytes. A uuid sorts by version,
+  /// then by time (version 1) or upper half (other versions), then by lower half.
   private func orderedUUID(_ value: [UInt8]) -> [UInt8] {
     let time = BigEndian.bytes(UUIDValue.reorderedTime(value))
     if self == .timeuuid { return time + value[8...].map { $0 ^ 0x80 } }

@@ -2,7 +2,7 @@ import DataFormats
 import EngineAPI
 
 extension CQLType {
-  /// Whether a constant of a kind can be given to a place of this type.
+  /// Whether a constant of the given kind can be assigned to this type.
   func accepts(_ kind: Constant.Kind) -> Bool {
     switch kind {
     case .string:
@@ -26,9 +26,8 @@ extension CQLType {
     }
   }
 
-  /// The value that a text names: what stands between the quotes of a constant, or is a number's
-  /// digits.
-  /// - Throws: `InvalidRequestException` in the words of Cassandra's types.
+  /// Parses a value from the text of a constant, without its quotes.
+  /// - Throws: `InvalidRequestException` with Cassandra's message for the type.
   func value(parsing text: String) throws(EngineError) -> [UInt8] {
     switch self {
     case .text: return Array(text.utf8)
@@ -41,7 +40,7 @@ extension CQLType {
       return Array(text.utf8)
     case .blob: return try blob(parsing: text)
     default:
-      // A text without characters is the empty value.
+      // An empty string parses as the empty value.
       if text.isEmpty, self != .time, self != .date, self != .duration { return [] }
       guard let value = scalar(parsing: text) else {
         throw .invalidRequest(complaint(about: text))
@@ -61,7 +60,7 @@ extension CQLType {
     return bytes
   }
 
-  /// The value that a text names; nil if it names none.
+  /// Parses a scalar value; nil if the text is invalid.
   func scalar(parsing text: String) -> [UInt8]? {
     switch self {
     case .tinyint: return Int8(text).map(BigEndian.bytes)
@@ -90,7 +89,8 @@ extension CQLType {
     }
   }
 
-  /// A number as Java reads it: no hexadecimal, `NaN` and `Infinity` only as such.
+  /// Parses a number like Java: hexadecimal is rejected, and `NaN` and `Infinity` must be spelled
+  /// exactly.
   private static func floatingPoint<Number: BinaryFloatingPoint>(
     _ text: String, _ read: (Substring) -> Number?
   ) -> Number? {
@@ -107,7 +107,7 @@ extension CQLType {
     }
   }
 
-  /// Days since 1970 plus 2³¹, of a date or as such.
+  /// Parses a date, or a raw day number, into days since 1970 plus 2³¹.
   private static func date(parsing text: String) -> UInt32? {
     if let raw = UInt32(text) { return raw }
     return TimeText.days(of: text).flatMap { UInt32(exactly: $0 + 1 << 31) }

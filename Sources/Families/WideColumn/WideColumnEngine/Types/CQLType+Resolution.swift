@@ -4,13 +4,13 @@ extension CQLType {
   /// Finds a user type by keyspace and name.
   typealias UserTypeLookup = (_ keyspace: String, _ name: String) -> UserType?
 
-  /// Makes a type of a written one.
+  /// Resolves a type name to a type.
   /// - Parameters:
-  ///   - keyspace: where user types without a keyspace are looked for.
-  ///   - userType: finds a user type; the one found need not be frozen.
-  ///   - isColumn: whether it is the type of a column or a field, which can be kept in cells.
-  /// - Throws: `InvalidRequestException` for an unknown user type, for nesting that needs `frozen`,
-  ///   for counters and durations in places that cannot hold them.
+  ///   - keyspace: the keyspace for unqualified user type names.
+  ///   - userType: looks up a user type, which need not be frozen.
+  ///   - isColumn: whether this is the type of a column or field, which can be multi-cell.
+  /// - Throws: `InvalidRequestException` for an unknown user type, for nesting that requires
+  ///   `frozen`, and for counters or durations where they are not allowed.
   static func resolved(
     _ name: TypeName, keyspace: String?, userType: @escaping UserTypeLookup,
     isColumn: Bool = true
@@ -29,7 +29,7 @@ extension CQLType {
 }
 
 extension CQLType {
-  /// Checks that nothing that is to be kept in order is a duration.
+  /// Rejects durations as set elements and map keys, because they have no ordering.
   func checkDurations(at span: SourceSpan) throws(EngineError) {
     switch self {
     case .set(.duration, _):
@@ -41,12 +41,12 @@ extension CQLType {
   }
 }
 
-/// Looks up user types and checks what may stand in what.
+/// Resolves user types and enforces the nesting rules.
 private struct TypeResolver {
   let keyspace: String?
   let userType: CQLType.UserTypeLookup
 
-  /// - Parameter isFrozen: whether something around it is frozen.
+  /// - Parameter isFrozen: whether an enclosing type is frozen.
   func type(_ name: TypeName, isFrozen: Bool) throws(EngineError) -> CQLType {
     switch name.kind {
     case .native(let type): return type
@@ -93,7 +93,7 @@ private struct TypeResolver {
     }
   }
 
-  /// An element, key or value of a collection.
+  /// Resolves the element, key or value type of a collection.
   private func part(
     _ name: TypeName, of collection: TypeName, _ isFrozen: Bool
   ) throws(EngineError) -> CQLType {
@@ -135,7 +135,7 @@ private struct TypeResolver {
 
   private static let nativeNames = CQLParser.nativeTypes.keys.map { $0.lowercased() }.sorted()
 
-  /// The native type whose class this is.
+  /// The native type with the given Java class name.
   private func custom(_ className: String, at span: SourceSpan) throws(EngineError) -> CQLType {
     let simple = className.split(separator: ".").last.map(String.init) ?? className
     guard let type = CQLType(nativeClass: simple) else {

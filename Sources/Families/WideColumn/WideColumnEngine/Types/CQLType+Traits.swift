@@ -1,7 +1,8 @@
 import EngineAPI
 
 extension CQLType {
-  /// The type in CQL: `frozen<list<int>>`, as `DESCRIBE` and messages write it.
+  /// The type's CQL name as it appears in `DESCRIBE` and error messages, such as
+  /// `frozen<list<int>>`.
   var name: String {
     switch self {
     case .list(let element, let isFrozen): Self.frozen("list<\(element.name)>", isFrozen)
@@ -22,7 +23,7 @@ extension CQLType {
 
   private var nativeName: String { Self.nativeNames[self] ?? "\(self)" }
 
-  /// Each result has the names of its types, and to ask a case for its name is dear.
+  /// Cached because every result includes its type names, and reflecting on an enum case is slow.
   private static let nativeNames: [CQLType: String] = Dictionary(
     uniqueKeysWithValues: [
       CQLType.ascii, .bigint, .blob, .boolean, .counter, .date, .decimal, .double, .duration,
@@ -30,7 +31,7 @@ extension CQLType {
       .inet, .int, .smallint, .text, .time, .timestamp, .timeuuid, .tinyint, .uuid, .varint,
     ].map { ($0, "\($0)") })
 
-  /// A name as CQL needs it written: in quotes unless it is lower case and no reserved word.
+  /// Quotes an identifier unless it is a lowercase word that is not reserved.
   static func quotedIfNeeded(_ name: String) -> String {
     let bytes = Array(name.utf8)
     let isPlain =
@@ -40,7 +41,7 @@ extension CQLType {
     return QuotedText.quoted(name, with: UInt8(ascii: "\""))
   }
 
-  /// Lists, sets and maps, frozen or not.
+  /// Whether this is a list, set or map, frozen or not.
   var isCollection: Bool {
     switch self {
     case .list, .set, .map: true
@@ -48,7 +49,7 @@ extension CQLType {
     }
   }
 
-  /// Whether the parts are cells of their own: a collection or a user type that is not frozen.
+  /// Whether each element is stored in its own cell, as in a non-frozen collection or user type.
   var isMultiCell: Bool {
     switch self {
     case .list(_, let isFrozen), .set(_, let isFrozen), .map(_, _, let isFrozen): !isFrozen
@@ -57,7 +58,7 @@ extension CQLType {
     }
   }
 
-  /// The same type with everything in it frozen.
+  /// This type, recursively frozen.
   var frozen: CQLType {
     switch self {
     case .list(let element, _): .list(element.frozen, isFrozen: true)
@@ -82,10 +83,10 @@ extension CQLType {
     }
   }
 
-  /// Whether a duration is part of the values: these have no order.
+  /// Whether the type is or contains `duration`, which has no ordering.
   var containsDuration: Bool { contains { $0 == .duration } }
 
-  /// Whether a user type is part of the values.
+  /// Whether the type is or contains the named user type.
   func contains(userType keyspace: String, _ name: String) -> Bool {
     contains {
       if case .user(let type) = $0 { type.keyspace == keyspace && type.name == name } else { false }
@@ -96,7 +97,7 @@ extension CQLType {
   /// without its trailing null fields.
   var hasEquivalentEncodings: Bool { contains { $0 == .decimal || !$0.fieldTypes.isEmpty } }
 
-  /// The number of bytes of every value that is not empty; nil if it varies.
+  /// The size in bytes of every non-empty value; nil for a variable-length type.
   var fixedSizeBytes: Int? {
     switch self {
     case .boolean, .tinyint: 1

@@ -1,8 +1,8 @@
 import EngineAPI
 
 extension CQLType {
-  /// Checks that bytes are a value of the type.
-  /// - Throws: `InvalidRequestException` in the words of Cassandra's serializers.
+  /// Checks that the bytes are a valid serialized value of the type.
+  /// - Throws: `InvalidRequestException` with the message of Cassandra's serializer.
   func validate(_ bytes: [UInt8]) throws(EngineError) {
     let count = bytes.count
     switch self {

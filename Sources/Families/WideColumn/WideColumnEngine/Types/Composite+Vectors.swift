@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The framing of vectors.
+/// Serializes and deserializes vectors.
 ///
 /// **Source:** Cassandra 5.0, `VectorType`.
 extension Composite {
@@ -36,8 +36,8 @@ extension Composite {
 extension CQLType {
   var isVector: Bool { if case .vector = self { true } else { false } }
 
-  /// Nil if each element is preceded by its size. Cassandra does that even for some types of a
-  /// fixed size, such as `smallint` and `date`.
+  /// The element size in a vector; nil if each element has a length prefix. Cassandra uses a prefix
+  /// even for some fixed-size types, such as `smallint` and `date`.
   fileprivate var sizeBytesInVector: Int? {
     switch self {
     case .boolean, .int, .bigint, .float, .double, .timestamp, .uuid, .timeuuid: fixedSizeBytes

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The framing of collections, tuples and user types: parts in one value and back.
+/// Serializes and deserializes collections, tuples and user types.
 enum Composite {
   /// One entry of a map.
   struct Entry: Equatable, Sendable {
@@ -8,7 +8,7 @@ enum Composite {
     var value: [UInt8]
   }
 
-  /// The elements of a list or a set; nil if the bytes are no such value.
+  /// The elements of a list or set; nil if the bytes are malformed.
   static func elements(of bytes: [UInt8]) -> [[UInt8]]? { parts(of: bytes, perItem: 1) }
 
   static func value(ofElements elements: [[UInt8]]) -> [UInt8] {
@@ -17,7 +17,7 @@ enum Composite {
     return bytes
   }
 
-  /// The keys and values of a map in the order stored; nil if the bytes are no such value.
+  /// The entries of a map in stored order; nil if the bytes are malformed.
   static func entries(of bytes: [UInt8]) -> [Entry]? {
     guard let parts = parts(of: bytes, perItem: 2) else { return nil }
     return stride(from: 0, to: parts.count, by: 2).map {
@@ -34,8 +34,8 @@ enum Composite {
     return bytes
   }
 
-  /// The fields of a tuple or a user type, padded with nil to `count`; nil if the bytes are no such
-  /// value or hold more.
+  /// The fields of a tuple or user type, padded with nil to `count`; nil if the bytes are malformed
+  /// or have more fields.
   static func fields(of bytes: [UInt8], count: Int) -> [[UInt8]?]? {
     var fields: [[UInt8]?] = []
     var offset = 0
@@ -60,7 +60,7 @@ enum Composite {
   private static func parts(of bytes: [UInt8], perItem: Int) -> [[UInt8]]? {
     guard bytes.count >= 4 else { return nil }
     let count = bytes[..<4].reduce(Int32(0)) { $0 << 8 | Int32(truncatingIfNeeded: $1) }
-    // Each part has a size: more parts than that cannot be there.
+    // Every element has a 4-byte length, which bounds the count that the input can hold.
     guard count >= 0, Int(count) * perItem * 4 <= bytes.count - 4 else { return nil }
     var parts: [[UInt8]] = []
     var offset = 4
@@ -71,7 +71,8 @@ enum Composite {
     return offset == bytes.count ? parts : nil
   }
 
-  /// One part and its size: nil if the bytes end first, an inner nil for null.
+  /// Reads one length-prefixed element. Returns nil if the input is truncated, and `.some(nil)` for
+  /// null.
   static func part(of bytes: [UInt8], at offset: inout Int) -> [UInt8]?? {
     guard bytes.count - offset >= 4 else { return nil }
     let size = bytes[offset..<offset + 4].reduce(Int32(0)) {

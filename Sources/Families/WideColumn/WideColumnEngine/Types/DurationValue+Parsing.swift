@@ -2,8 +2,8 @@ import DateTime
 import EngineAPI
 
 extension DurationValue {
-  /// `1y2mo3w4d5h6m7s8ms9us10ns`, `P1Y2M3DT4H5M6S`, `P3W`, `P0001-02-03T04:05:06`, each with a
-  /// minus or not; nil for anything else.
+  /// Parses `1y2mo3w4d5h6m7s8ms9us10ns`, `P1Y2M3DT4H5M6S`, `P3W` or `P0001-02-03T04:05:06`, with an
+  /// optional minus sign; nil for any other text.
   init?(_ text: String) {
     guard let value = Builder(text)?.value else { return nil }
     self = value
@@ -25,7 +25,8 @@ extension DurationValue {
     ("ns", "nanoseconds"),
   ]
 
-  /// What is wrong with the order of the units in `1d2d` or `1d2mo`; nil if it is something else.
+  /// The error message for repeated or misordered units, as in `1d2d` or `1d2mo`; nil for any other
+  /// text.
   static func disorder(in text: String) -> String? {
     var last = -1
     var rest = text.lowercased().replacing("µ", with: "u")[...]
@@ -46,7 +47,7 @@ extension DurationValue {
     return nil
   }
 
-  /// Sums up the parts of a duration.
+  /// Accumulates the components of a duration during parsing.
   private struct Builder {
     var isNegative: Bool
     private var months: Int64 = 0
@@ -88,7 +89,7 @@ extension DurationValue {
       return Int64(String(decoding: scanner.bytes[start..<scanner.offset], as: UTF8.self))
     }
 
-    /// Numbers with units, each unit smaller than the one before.
+    /// Parses numbers with units, which must be in decreasing order of size.
     mutating func readUnits(_ bytes: [UInt8]) -> Bool {
       var scanner = ByteScanner(bytes)
       let units = ["y", "mo", "w", "d", "h", "m", "s", "ms", "us", "ns"]
@@ -120,7 +121,7 @@ extension DurationValue {
       }
     }
 
-    /// Whole numbers with designators, or all six fields of the alternative format.
+    /// Parses ISO 8601: integers with designators, or all six fields of the alternative format.
     mutating func readISO(_ bytes: [UInt8]) -> Bool {
       let duration = ISODuration(bytes.map(ASCII.uppercased)[...])
       let positionalCount = duration.components.count { !$0.hasDesignator }

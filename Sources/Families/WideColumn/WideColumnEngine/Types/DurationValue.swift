@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// A duration: months, days and nanoseconds, none of which is a whole number of another. All have
-/// the same sign.
+/// A duration as months, days and nanoseconds, which are independent units. All three have the same
+/// sign.
 ///
-/// In bytes each is a zigzag number in a vint: the count of leading ones of the first byte is the
-/// count of bytes that follow.
+/// Each component is serialized as a zigzag-encoded vint, in which the number of leading one bits
+/// in the first byte is the number of bytes that follow.
 struct DurationValue: Equatable, Sendable {
   var months: Int32
   var days: Int32
@@ -50,7 +50,7 @@ struct DurationValue: Equatable, Sendable {
 }
 
 extension DurationValue: CustomStringConvertible {
-  /// `1y2mo3d4h5m6s`
+  /// The duration as a CQL literal, such as `1y2mo3d4h5m6s`.
   var description: String {
     var text = months < 0 || days < 0 || nanoseconds < 0 ? "-" : ""
     func append(_ count: some BinaryInteger, _ unit: String) {

@@ -1,29 +1,29 @@
 import DataFormats
 import EngineAPI
 
-/// What Java's `BigDecimal` and `BigInteger` add: bytes, text forms, and bounds. An integer (a
-/// varint) is a number of scale 0.
+/// Compatibility with Java's `BigDecimal` and `BigInteger`: serialization, text formats and size
+/// limits. A varint is a decimal with scale 0.
 extension BigDecimal {
-  /// More digits than this would have to be written out: an operation that needs them is refused.
+  /// The maximum number of digits to expand. An operation that needs more is rejected.
   static let digitCountMax = 100_000
-  /// Of both factors: reckoning is quadratic in them.
+  /// The limit on the combined digits of two factors, since multiplication takes quadratic time.
   static let factorDigitCountMax = 157_000
 
-  /// Decimal digits with an optional sign; nil for anything else.
+  /// Parses decimal digits with an optional sign; nil for any other text.
   init?(integer text: String) {
     let digits = text.utf8.first.map { [0x2B, 0x2D].contains($0) } == true ? 1 : 0
     guard text.utf8.dropFirst(digits).allSatisfy(ASCII.isDigit) else { return nil }
     self.init(text.utf8)
   }
 
-  /// The shortest decimal that reads as this number, as `BigDecimal.valueOf(double)`; nil for what
-  /// is not finite.
+  /// The shortest decimal that round-trips to `value`, like `BigDecimal.valueOf(double)`; nil if
+  /// `value` is not finite.
   init?(shortest value: Double) {
     guard value.isFinite else { return nil }
     self.init(JavaNumber.text(value).utf8)
   }
 
-  /// The scale as an int, then the number without its point.
+  /// The serialized form: the scale as an int, followed by the unscaled value.
   var bytes: [UInt8] {
     BigEndian.bytes(Int32(clamping: displayScale)) + shifted(by: displayScale).twosComplement
   }
@@ -36,31 +36,31 @@ extension BigDecimal {
     self = unscaled.shifted(by: -Int(scale))
   }
 
-  /// The digits without sign and point; `0` for zero.
+  /// The digits without a sign or decimal point; `0` for zero.
   private var unscaledDigits: [UInt8] {
     if isZero { return [0x30] }
     return significantDecimals + [UInt8](repeating: 0x30, count: displayScale - exactScale)
   }
 
-  /// How many digits there are; 1 for zero.
+  /// The number of digits in the unscaled value; 1 for zero.
   var precision: Int { isZero ? 1 : leadingDecimalPosition + displayScale }
 
-  /// Without zeros at the end; zero itself as 0.
+  /// The value without trailing zeros. Zero becomes plain 0.
   var strippingTrailingZeros: BigDecimal {
     var result = self
     result.displayScale = exactScale
     return result
   }
 
-  /// The whole part; nil if it has too many digits.
+  /// The integer part; nil if it has too many digits.
   var integer: BigDecimal? {
     if displayScale >= precision { return .zero }
     return abs(displayScale) <= Self.digitCountMax ? truncated(toScale: 0) : nil
   }
 
-  /// An integer modulo 2⁶⁴, as Java's `longValue()`.
+  /// The integer's low 64 bits, like Java's `longValue()`.
   var truncatedInteger: Int64 {
-    // Beyond these the power of 10000 is a multiple of 2⁶⁴.
+    // Digits above position 15 contribute nothing, since 10000¹⁶ is a multiple of 2⁶⁴.
     var value: UInt64 = 0
     for position in stride(from: min(weight, 15), through: 0, by: -1) {
       value = value &* 10_000 &+ UInt64(truncatingIfNeeded: digit(at: position))
@@ -69,7 +69,7 @@ extension BigDecimal {
   }
 }
 
-/// Operations, nil where the result has too many digits.
+/// Arithmetic that returns nil if the result would have too many digits.
 extension BigDecimal {
   private func isNear(_ other: BigDecimal) -> Bool {
     abs(displayScale - other.displayScale) <= Self.digitCountMax
@@ -86,13 +86,13 @@ extension BigDecimal {
     return self * other
   }
 
-  /// - Parameter other: not zero.
+  /// - Parameter other: the divisor, which must not be zero.
   func remainder(dividingBy other: BigDecimal) -> BigDecimal? {
     isNear(other) ? BigDecimal.remainder(self, other) : nil
   }
 
-  /// The quotient at a scale.
-  /// - Parameter other: not zero.
+  /// The quotient, rounded to the given scale.
+  /// - Parameter other: the divisor, which must not be zero.
   func divided(by other: BigDecimal, scale: Int, rounding: Rounding) -> BigDecimal? {
     guard abs(scale + other.displayScale - displayScale) <= Self.digitCountMax else { return nil }
     var result = BigDecimal.divide(self, other, scale: scale, rounding)
@@ -102,8 +102,8 @@ extension BigDecimal {
 }
 
 extension BigDecimal {
-  /// As Java's `toString()`: plain, or with an exponent if the number is very small or its scale is
-  /// negative.
+  /// Formats like Java's `toString()`, which uses an exponent if the number is very small or its
+  /// scale is negative.
   var javaText: String {
     let digits = unscaledDigits
     let sign = isNegative ? "-" : ""
@@ -116,7 +116,8 @@ extension BigDecimal {
     return sign + first + fraction + "E" + (exponent > 0 ? "+" : "") + String(exponent)
   }
 
-  /// Without an exponent, as Java's `toPlainString()`; as ``javaText`` if that were too long.
+  /// Formats without an exponent, like Java's `toPlainString()`. Falls back to ``javaText`` if the
+  /// result would be too long.
   var plainText: String {
     guard abs(displayScale) <= Self.digitCountMax else { return javaText }
     return String(decoding: text, as: UTF8.self)

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Decimals as bytes in the order of their values. Equal values give equal bytes, whatever their
-/// scales.
+/// An order-preserving encoding of decimals. Equal values have the same encoding regardless of
+/// scale.
 ///
 ///     80                                  zero
 ///     81  exponent (8, sign flipped)  digits + 1 …  00     positive: 0.d₁d₂… · 10^exponent
@@ -24,8 +24,8 @@ enum OrderedDecimal {
     return bytes.map(~)
   }
 
-  /// Reads a value, without zeros at its end, and moves `offset` behind it.
-  /// - Parameter mask: what the bytes have been exclusive-ored with.
+  /// Decodes a value without trailing zeros, and advances `offset` past it.
+  /// - Parameter mask: the XOR mask that was applied to the bytes.
   static func read(_ bytes: ArraySlice<UInt8>, mask: UInt8, at offset: inout Int) -> BigDecimal? {
     guard offset < bytes.endIndex else { return nil }
     let sign = bytes[offset] ^ mask

@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// Reads the ordered forms of values, which ``CQLType/appendOrdered(_:isDescending:to:)`` wrote.
+/// Decodes the order-preserving encoding of ``CQLType/appendOrdered(_:isDescending:to:)``.
 struct OrderedReader {
   let bytes: ArraySlice<UInt8>
   var offset: Int
-  /// What the bytes have been exclusive-ored with: FF if they are descending.
+  /// The XOR mask that was applied to the bytes: FF for descending order, otherwise 00.
   let mask: UInt8
 
-  /// The value of a type that stands here; nil if none does.
+  /// Decodes the next value of the given type; nil if the bytes are malformed.
   mutating func value(of type: CQLType) -> [UInt8]? {
     switch type {
     case .ascii, .text, .blob, .inet, .duration, .empty: return escaped()

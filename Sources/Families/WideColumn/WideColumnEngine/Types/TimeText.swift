@@ -1,11 +1,11 @@
 import DateTime
 import EngineAPI
 
-/// The written forms of timestamps, dates and times.
+/// Parses and formats timestamps, dates and times.
 enum TimeText {
   static let nanosecondsPerDay: Int64 = 86_400_000_000_000
 
-  /// `13:14:15.123456789`
+  /// Formats a time of day as `13:14:15.123456789`.
   static func time(_ nanoseconds: Int64) -> String {
     let seconds = Int(nanoseconds / 1_000_000_000)
     var bytes: [UInt8] = []
@@ -22,14 +22,15 @@ enum TimeText {
   private static let syntax = ISO8601(
     [.singleDigits, .spaceSeparator], yearDigits: 1...7, signedYearDigits: 1...7)
 
-  /// Days since 1970 of `2020-02-29`; nil for anything else.
+  /// Parses a date such as `2020-02-29` into days since 1970; nil if the text is invalid.
   static func days(of text: String) -> Int? {
     var scanner = DateScanner(text)
     guard let fields = syntax.date(&scanner), scanner.isAtEnd else { return nil }
     return fields.resolved().date.daysSince1970
   }
 
-  /// Nanoseconds since midnight of `13:14:15.123`; nil for anything else.
+  /// Parses a time such as `13:14:15.123` into nanoseconds since midnight; nil if the text is
+  /// invalid.
   static func nanoseconds(of text: String) -> Int64? {
     var scanner = DateScanner(text)
     guard let fields = syntax.time(&scanner), fields.second != nil, scanner.isAtEnd else {
@@ -38,15 +39,15 @@ enum TimeText {
     return fields.resolved().nanosecondOfDay
   }
 
-  /// Milliseconds since 1970 of a date, with a time or not, with a zone or not (UTC then):
-  /// `2020-01-02`, `2020-01-02T03:04:05.678+0000`, `2020-01-02 03:04Z`.
+  /// Parses a date with an optional time and time zone (UTC by default) into milliseconds since
+  /// 1970: `2020-01-02`, `2020-01-02T03:04:05.678+0000`, `2020-01-02 03:04Z`.
   static func milliseconds(of text: String) -> Int64? {
     var scanner = DateScanner(text)
     guard let fields = syntax.dateTime(&scanner), let east = zone(&scanner) else { return nil }
     return fields.resolved().localMilliseconds - Int64(east) * 1000
   }
 
-  /// Zones by the short names that Java knows, in minutes east of Greenwich.
+  /// UTC offsets in minutes for the time zone abbreviations that Java accepts.
   private static let zones: [String: Int] = [
     "ACDT": 630, "ACST": 570, "ADT": -180, "AEDT": 660, "AEST": 600, "AKDT": -480, "AKST": -540,
     "AST": -240, "AWST": 480, "BST": 60, "CDT": -300, "CEST": 120, "CET": 60, "CST": -360,

@@ -14,7 +14,7 @@ enum VarInt {
     return bytes
   }
 
-  /// Returns nil if the bytes end first.
+  /// Returns nil if the input is truncated.
   static func read(_ bytes: [UInt8], at offset: inout Int) -> UInt64? {
     guard offset < bytes.count else { return nil }
     let first = bytes[offset]

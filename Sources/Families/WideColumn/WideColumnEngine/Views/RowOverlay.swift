@@ -10,7 +10,7 @@ struct RowOverlay {
   let after: Row?
 
   /// - Parameters:
-  ///   - prefix: of the row's stored keys.
+  ///   - prefix: the row's key prefix.
   ///   - changes: the cells that the mutation writes to this row, and its range tombstones.
   init(
     _ prefix: [UInt8], _ changes: [Mutation.Change], of table: TableSchema, in store: CellStore,

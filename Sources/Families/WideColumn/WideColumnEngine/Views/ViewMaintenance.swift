@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Keeps materialized views as their bases are.
+/// Keeps materialized views consistent with their base tables.
 ///
-/// Cells of a view are written with timestamps of their own, which always rise, and have the
-/// timestamp of the base's cell in front of their value: so a row can leave the view and come back.
-/// A cell that would outlive its row in the view expires with the row instead. Its value is then
-/// the whole cell of the base, so that `TTL()` is the same in both.
+/// View cells get their own increasing timestamps and carry the base cell's timestamp as a prefix
+/// of their value, so a row can leave the view and return. A cell that would outlive its view row
+/// expires with the row instead. Its value is then the whole base cell, so that `TTL()` is the same
+/// in both tables.
 ///
 /// **Source:** Cassandra, "Materialized Views" (CASSANDRA-6477). **Differs:** Cassandra keeps the
 /// base's timestamps and needs shadowable tombstones for that.
@@ -15,7 +15,7 @@ struct ViewMaintenance {
 
   private var now: Int64 { context.nowMilliseconds }
 
-  /// What a mutation of the base changes in its views.
+  /// Computes the view updates for a mutation of the base table.
   func changes(
     of base: TableSchema, _ changes: [Mutation.Change], views: [ViewPlan]
   ) throws(EngineError) -> Mutation {
@@ -36,7 +36,7 @@ struct ViewMaintenance {
     return result
   }
 
-  /// What a row of the base becomes in a view that is being built.
+  /// Adds the view row for a base row while the view is being built.
   func insert(
     _ row: Row, _ partition: PartitionKey, _ plan: ViewPlan, to result: inout Mutation
   ) throws(EngineError) {
@@ -102,14 +102,14 @@ struct ViewMaintenance {
     return try engine.rows(of: base, in: prefix, ranges, now: now).map(\.clustering)
   }
 
-  // MARK: - Rows of views
+  // MARK: - View rows
 
   private func add(
     _ old: ViewPlan.ViewRow?, _ new: ViewPlan.ViewRow?, _ view: TableSchema,
     to result: inout Mutation
   ) throws(EngineError) {
     if let new {
-      // What is no key in the base may be one here.
+      // A regular column of the base table can be a key column in the view, so check the key sizes.
       _ = try PartitionKey(checked: new.partition.values)
       for value in new.row.clustering { try ClusteringKey.check(value) }
     }
@@ -132,10 +132,9 @@ struct ViewMaintenance {
   }
 }
 
-/// The changes of a mutation by the rows that they concern, so that a batch is not gone through for
-/// each of its rows.
+/// A mutation's changes grouped by row, so that a batch is not rescanned for each of its rows.
 private struct ChangesByRow {
-  /// By what the row's stored keys begin with.
+  /// The written cells, keyed by their row's key prefix.
   private var puts: [[UInt8]: [Mutation.Change]] = [:]
   private var deletions: [Mutation.Change] = []
 

@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// How rows of a materialized view are made of rows of its base.
+/// The mapping from base table rows to the rows of a materialized view.
 struct ViewPlan {
   let base: TableSchema
   let view: TableSchema
-  /// The WHERE clause.
+  /// The restrictions of the view's WHERE clause.
   let restrictions: Restrictions
   let filter: RowFilter
-  /// The base's slot of each of the view's columns.
+  /// The base table slot for each column of the view.
   let baseSlots: [Int]
 
   init(
@@ -31,7 +31,7 @@ struct ViewPlan {
     var row: Row
   }
 
-  /// What a row of the base is in the view; nil if it is not part of it.
+  /// The view row for a base row; nil if the base row does not belong in the view.
   func row(of source: RowView) -> ViewRow? {
     guard let baseRow = source.row, restrictions.holdsKey(source), filter.passes(source) else {
       return nil

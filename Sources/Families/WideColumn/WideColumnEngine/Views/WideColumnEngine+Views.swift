@@ -3,14 +3,14 @@ import Storage
 
 /// CREATE and ALTER MATERIALIZED VIEW.
 ///
-/// **Source:** Cassandra 4.0, `CreateViewStatement`: what is refused, and in which words.
+/// **Source:** Cassandra 4.0, `CreateViewStatement`, for the validation rules and error messages.
 extension WideColumnEngine {
   func createView(
     _ definition: ViewDefinition, _ context: StatementContext
   ) throws(EngineError) {
     guard let (view, base) = try newView(definition, context) else { return }
-    // Its id is used up before anything is written under it: should building fail, no later table
-    // may find what the log holds of this one.
+    // Reserve the view's ID before writing under it. Otherwise, after a failed build, a later table
+    // could reuse the ID and replay this view's log records.
     var reserved = catalog
     reserved.nextTableID = view.id + 1
     try adopt(reserved)
@@ -25,7 +25,7 @@ extension WideColumnEngine {
     }
   }
 
-  /// The view that is to be created, and its base; nil if it may be there already, and is.
+  /// The view to create and its base table; nil if the view exists and IF NOT EXISTS was given.
   private func newView(
     _ definition: ViewDefinition, _ context: StatementContext
   ) throws(EngineError) -> (view: TableSchema, base: TableSchema)? {
@@ -62,7 +62,7 @@ extension WideColumnEngine {
     var options = definition.options
     if let uuid = try TablePropertyReader.takeID(from: &options) { view.uuid = uuid }
     try TablePropertyReader.apply(options, to: &view.properties, isNew: true)
-    // Drivers write a schema down with all of its options, and 0 is none.
+    // Allow 0, which means no TTL, because drivers export a schema with all of its options.
     guard view.properties.defaultTimeToLiveSeconds == 0 else {
       throw .invalidRequest(
         "Cannot set default_time_to_live for a materialized view. Data in a materialized view"
@@ -73,7 +73,7 @@ extension WideColumnEngine {
     return (view, base)
   }
 
-  /// The WHERE clause as it was typed.
+  /// The original text of the WHERE clause.
   private static func whereClause(
     _ definition: ViewDefinition, _ context: StatementContext
   ) -> String {
@@ -85,7 +85,7 @@ extension WideColumnEngine {
     return String(decoding: context.text[first.span.start..<end], as: UTF8.self)
   }
 
-  /// Fills a view with what its base holds.
+  /// Populates a view from the existing rows of its base table.
   func buildView(
     _ view: TableSchema, of base: TableSchema, _ context: StatementContext,
     emit: (Mutation) throws(EngineError) -> Void
@@ -150,7 +150,7 @@ extension WideColumnEngine {
     try storing { () throws(StorageError) in try store.reconfigure(changed) }
   }
 
-  /// How the views of a table are made.
+  /// The plans for all materialized views of a table.
   func viewPlans(
     of base: TableSchema, _ context: StatementContext
   ) throws(EngineError) -> [ViewPlan] {
@@ -162,7 +162,7 @@ extension WideColumnEngine {
   }
 }
 
-/// Makes columns of what CREATE MATERIALIZED VIEW says.
+/// Builds and validates the columns of a CREATE MATERIALIZED VIEW statement.
 private struct ViewReader {
   let definition: ViewDefinition
   let base: TableSchema
@@ -267,7 +267,8 @@ private struct ViewReader {
     return columns
   }
 
-  /// The order that the view says, or that the base has.
+  /// A column's direction in the view's CLUSTERING ORDER, or in the base table if there is no such
+  /// clause.
   private func isDescending(_ column: ColumnSchema) -> Bool {
     let orders = definition.options.clusteringOrder
     if let order = orders.first(where: { $0.column.text == column.name }) {

@@ -3,8 +3,8 @@ import EngineAPI
 
 /// Decoding from the protocol, and the form that journals store.
 ///
-/// The first stored word is the statement's text. The second has the fields below. A third word
-/// marks a request whose conditions are decided.
+/// The first stored word is the statement's text, and the second has the fields below. Decoding
+/// ignores any further words.
 ///
 /// | field | encoding |
 /// | --- | --- |
@@ -169,7 +169,7 @@ extension RecordReader {
 
   fileprivate mutating func consistency() throws(RecordFault) -> Consistency {
     let code = Int(try bigEndian(UInt16.self))
-    // The protocol's numbers are their places.
+    // The protocol's code for a level is its index in `allCases`.
     guard code < Consistency.allCases.count else {
       throw fault("Unknown code \(code) for a consistency level")
     }
@@ -196,14 +196,14 @@ extension RecordReader {
   }
 }
 
-/// Where a driver has found the server, or is itself.
+/// The IP address and port of the server or of a driver.
 struct ServerPlace: Equatable {
   var address: [UInt8] = [127, 0, 0, 1]
   var port: Int32 = 9042
 
   init() {}
 
-  /// - Parameter text: `127.0.0.1:9042`, `[::1]:9042`; what is none of that means the usual place.
+  /// - Parameter text: `127.0.0.1:9042` or `[::1]:9042`. Any other text yields the default address.
   init(_ text: String) {
     guard let colon = text.lastIndex(of: ":"), let port = Int32(text[text.index(after: colon)...])
     else { return }

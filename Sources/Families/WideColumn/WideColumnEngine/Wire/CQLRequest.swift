@@ -33,7 +33,7 @@ package struct CQLRequest: Request {
   package var keyspace = ""
   /// The address that the driver connected to: `127.0.0.1:9042`.
   package var serverAddress = ""
-  /// Nil if the driver did not ask for a trace.
+  /// Nil if the driver did not request tracing.
   package var trace: (id: [UInt8], clientAddress: String)?
   /// The id of the result metadata that the driver has cached.
   package var knownColumnsID: [UInt8]?
@@ -47,7 +47,7 @@ package struct CQLRequest: Request {
   var values = BoundValues()
   var parameters = Parameters.none
   var skipsColumns = false
-  /// In rows; nil for all of them at once.
+  /// The maximum number of rows per page; nil disables paging.
   var pageSize: Int?
   var pagingState: [UInt8]?
   var timestamp: Int64?

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Columns of a result, or markers of a statement, as the protocol describes them.
+/// The protocol's metadata for result columns or bind markers.
 ///
 /// **Source:** Cassandra's `native_protocol_v5.spec`, sections 4.2.5.2 and 4.2.5.4.
 struct ColumnSpecifications {
@@ -19,9 +19,9 @@ struct ColumnSpecifications {
   }
 
   let count: Int
-  /// What stands behind the flags and counts.
+  /// The encoded column specifications, which follow the flags and counts.
   let bytes: [UInt8]
-  /// All columns are of one table, which is named once.
+  /// Whether all columns belong to one table, which is then named only once.
   let hasOneTable: Bool
 
   init(_ columns: [Column], version: UInt8) {
@@ -56,12 +56,13 @@ struct ColumnSpecifications {
 
   var flags: UInt32 { hasOneTable ? Flags.hasOneTable : 0 }
 
-  /// Tells these columns from others: so a driver need not be sent those that it knows.
+  /// A hash that identifies this metadata, so that a driver that has cached it need not receive it
+  /// again.
   var id: [UInt8] { [UInt64(1), 2].flatMap { BigEndian.bytes(StableHash.hash(bytes, seed: $0)) } }
 }
 
 extension CQLType {
-  /// The numbers of the native types, and the version that brought each.
+  /// The protocol's ID for a native type, and the version that introduced it.
   private var number: (id: UInt16, version: UInt8)? {
     switch self {
     case .ascii: (0x01, 1)
@@ -94,7 +95,7 @@ extension CQLType {
   ]
   private static let optionDepthMax = 64
 
-  /// Reads an \[option\]. Values of a class that is not known are blobs.
+  /// Reads an \[option\]. An unknown custom class is treated as `blob`.
   init(option reader: inout RecordReader, depth: Int = 0) throws(RecordFault) {
     guard depth < Self.optionDepthMax else { throw reader.fault("a type is nested too deeply") }
     func inner(_ reader: inout RecordReader) throws(RecordFault) -> CQLType {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What DESCRIBE answers to drivers, cqlsh among them: rows, since Cassandra 4.0.
+/// The result of DESCRIBE for drivers, including cqlsh. Since Cassandra 4.0, it is a set of rows.
 ///
 /// **Source:** Cassandra 4.0, `DescribeStatement`.
 extension WideColumnEngine {
@@ -43,7 +43,7 @@ extension WideColumnEngine {
       rows: rows.map { $0.map { Array($0.utf8) } })
   }
 
-  /// The table that the columns of DESCRIBE are said to be of.
+  /// The placeholder table named in the result metadata of DESCRIBE.
   static let describedTable = TableSchema(
     id: 0, keyspace: "system", name: "describe", columns: [], uuid: [])
 }

@@ -1,14 +1,14 @@
-/// What the markers of a statement are for, gathered while it is planned without any values.
+/// Collects the name and type of each bind marker while a statement is planned without values.
 final class MarkerNotes {
   struct Note {
-    /// The marker's own name, or that of what it is for.
+    /// The marker's name, or the name of its receiver if it is anonymous.
     var name: String
     var type: CQLType
     var table: TableSchema
   }
 
   private(set) var notes: [Int: Note] = [:]
-  /// What the modification that is being planned is about.
+  /// The table of the modification that is being planned.
   var table: TableSchema
 
   init(_ table: TableSchema) { self.table = table }
@@ -19,7 +19,7 @@ final class MarkerNotes {
 }
 
 extension CQLType {
-  /// Some value of the type: a statement can be planned with it where its own is yet to come.
+  /// A sample value of the type, used to plan a statement before its bind values are known.
   var sample: [UInt8] {
     switch self {
     case .ascii, .text, .blob: [UInt8(ascii: "1")]
@@ -43,8 +43,8 @@ extension CQLType {
 }
 
 extension Statement {
-  /// For each column of the partition key the marker that gives its value, so that a driver can
-  /// tell which node has the row; empty if one of them has none.
+  /// The bind marker index for each partition key column, for token-aware routing; empty if any
+  /// column has no marker.
   func keyMarkers(of table: TableSchema) -> [Int] {
     var markers: [String: Int] = [:]
     func note(_ name: Identifier, _ term: Term) {

@@ -1,13 +1,12 @@
 import EngineAPI
 
-/// What a driver has had traced: `system_traces` shows it.
+/// The trace of a driver's request, as shown in `system_traces`.
 ///
-/// What happens on the way of a statement is counted, not timed, so all steps have the time at
-/// which it was over.
+/// Steps are not timed individually, so all of them report the statement's total elapsed time.
 struct QueryTrace: Equatable, Sendable {
   static let countMax = 100
 
-  /// A timeuuid.
+  /// The tracing session ID, a timeuuid.
   var id: [UInt8]
   var request: String
   var consistency: String

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// A statement for a real server, which answers a page at a time.
+/// A statement that is relayed to a real server, which returns its result in pages.
 ///
 /// **Source:** Cassandra's `native_protocol_v4.spec`, sections 4.1.4 and 4.2.5.
 struct RelayedQuery {
-  /// As drivers ask.
+  /// The drivers' default page size.
   private static let pageRowCount: Int32 = 5000
   private static let rowsKind: Int32 = 2
 
@@ -21,7 +21,7 @@ struct RelayedQuery {
   struct Page {
     var columns: [(name: String, type: CQLType)] = []
     var rows: [[[UInt8]?]] = []
-    /// Where the next page begins; nil behind the last.
+    /// The paging state for the next page; nil on the last page.
     var state: [UInt8]?
   }
 
@@ -71,7 +71,7 @@ struct RelayedQuery {
   }
 }
 
-/// The rows of a real server, fetched while they are read.
+/// The rows from a real server, fetched page by page as they are read.
 final class RelayedRows: RowSource {
   let columns: [Column]
   let tag: String? = nil
@@ -85,7 +85,7 @@ final class RelayedRows: RowSource {
 
   var isStreaming: Bool { page.state != nil }
 
-  /// Takes the rows of the next page that has some; none at the end.
+  /// Returns the rows of the next non-empty page; empty at the end.
   private func nextRows() throws(EngineError) -> [[[UInt8]?]] {
     while page.rows.isEmpty, let state = page.state {
       guard case .rows(let next) = try query.page(after: state), next.columns.count == columns.count
@@ -107,7 +107,7 @@ final class RelayedRows: RowSource {
     return batch.rowCount > 0 ? batch : nil
   }
 
-  /// The texts of one column with a blank line behind each, as cqlsh shows what DESCRIBE answers.
+  /// Joins one column's values, each followed by a blank line, as cqlsh prints a DESCRIBE result.
   func paragraphs(ofColumn place: Int) throws(EngineError) -> String {
     var text = ""
     while case let rows = try nextRows(), !rows.isEmpty {

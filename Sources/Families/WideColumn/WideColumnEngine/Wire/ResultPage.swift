@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// Rows as the protocol sends them, and where the next ones begin.
+/// One page of rows in the protocol's encoding, with the paging state for the next page.
 struct ResultPage {
-  /// A page ends when it has so much, whatever its driver wanted.
+  /// The maximum size of a page, regardless of the page size that the driver requested.
   static let sizeBytesMax = 64 << 20
   private static let pollIntervalBytes = 1 << 20
 
   private(set) var bytes: [UInt8] = []
   private(set) var rowCount = 0
-  /// Nil if there are no more.
+  /// Nil on the last page.
   private(set) var state: PagingState?
 
   init(_ rows: TypedRows) { for row in rows.rows { append(row) } }
 
-  /// - Parameter size: in rows; nil for all of them.
+  /// - Parameter size: the maximum number of rows; nil disables paging.
   init(_ rows: SelectRows, size: Int?, _ budget: StatementBudget) throws(EngineError) {
     var polledBytes = 0
     while rowCount < size ?? .max, bytes.count < Self.sizeBytesMax, let row = try rows.nextRow() {
@@ -49,9 +49,9 @@ struct ResultPage {
     rowCount += 1
   }
 
-  /// The body of a RESULT of rows, without its kind.
-  /// - Parameter isFixed: these columns come with this answer alone, whatever its statement was
-  ///   prepared for: those of a lightweight transaction.
+  /// The body of a Rows RESULT, without the leading kind.
+  /// - Parameter isFixed: whether the columns apply only to this result and not to the prepared
+  ///   statement, as for a lightweight transaction.
   func body(
     _ columns: ColumnSpecifications, for request: CQLRequest, isFixed: Bool = false
   ) -> [UInt8] {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What drivers are told of a change of the schema: `CREATED TABLE shop users`.
+/// A schema change as it is reported to drivers: `CREATED TABLE shop users`.
 struct SchemaChange: Equatable {
   enum Verb: String {
     case created = "CREATED"
@@ -17,7 +17,7 @@ struct SchemaChange: Equatable {
   var verb: Verb
   var target: Target
   var keyspace: String
-  /// Of the table or type.
+  /// The name of the table or type; nil for a keyspace.
   var name: String?
 
   var text: String {
@@ -25,7 +25,7 @@ struct SchemaChange: Equatable {
       .joined(separator: " ")
   }
 
-  /// - Returns: nil for a statement that changes nothing of the schema.
+  /// - Returns: nil if the statement does not change the schema.
   init?(_ statement: Statement, _ context: StatementContext, _ engine: WideColumnEngine) {
     let target: Target
     let changed: QualifiedName
@@ -60,8 +60,8 @@ struct SchemaChange: Equatable {
 }
 
 extension WideColumnEngine {
-  /// Changes the schema, and tells the sessions that listen.
-  /// - Returns: nil if it is as it was, as behind `IF NOT EXISTS`.
+  /// Changes the schema and notifies the registered sessions.
+  /// - Returns: nil if the schema is unchanged, as can happen with `IF NOT EXISTS`.
   func changeSchemaAndTell(
     _ statement: Statement, _ context: StatementContext
   ) throws(EngineError) -> SchemaChange? {

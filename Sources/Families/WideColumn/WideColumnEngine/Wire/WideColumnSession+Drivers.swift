@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// Statements as drivers send them: values and rows in the protocol's binary form.
+/// Executes driver requests, whose values and rows use the protocol's binary encoding.
 ///
-/// | outcome | is |
+/// | outcome | meaning |
 /// | --- | --- |
-/// | an empty tag | done |
-/// | the tag `USE shop` | that keyspace is meant from here on |
+/// | an empty tag | success without a result |
+/// | the tag `USE shop` | the current keyspace has changed |
 /// | the tag `CREATED TABLE shop users` | a ``SchemaChange`` |
 /// | an array: columns and rows, then warnings | rows |
-/// | an array: id of the columns, markers and columns | a prepared statement |
+/// | an array: result metadata ID, markers and columns | a prepared statement |
 ///
 /// The notices of a tag are warnings.
 extension WideColumnSession {
@@ -74,7 +74,7 @@ extension WideColumnSession {
       last = .other(context.summary)
       let rows = try engine.rows(of: description, hasInternals: hasInternals, context)
       return answer(rows, of: WideColumnEngine.describedTable, request, isFixed: false)
-    // Those are for the shell that a person types into.
+    // cqlsh commands are available only at the prompt.
     case .shell: throw parser.noViableAlternative(among: [])
     case .authorization(let what):
       last = .other(context.summary)
@@ -129,7 +129,7 @@ extension WideColumnSession {
 
   // MARK: - Writing
 
-  /// - Throws: where the level is one of reads alone.
+  /// - Throws: `InvalidRequestException` if the consistency levels are invalid for a write.
   private func checkWriting() throws(EngineError) {
     guard !consistency.isSerial else {
       throw .invalidRequest("You must use conditional updates for serializable writes")
@@ -180,7 +180,7 @@ extension WideColumnSession {
     return answer(rows, batch.modifications.first, contexts.first ?? context, request)
   }
 
-  /// - Parameter rows: what a lightweight transaction says of itself.
+  /// - Parameter rows: the `[applied]` result of a lightweight transaction.
   private func answer(
     _ rows: TypedRows?, _ modification: Modification?, _ context: StatementContext,
     _ request: CQLRequest
@@ -227,7 +227,7 @@ extension WideColumnSession {
 }
 
 extension Statement {
-  /// The statement if it may stand in a batch.
+  /// The statement as a modification; nil if it is not allowed in a batch.
   var modification: Modification? {
     switch self {
     case .insert(let insert): .insert(insert)
@@ -249,7 +249,7 @@ extension Modification {
 }
 
 extension SelectPlan {
-  /// What Cassandra remarks of a query.
+  /// The warnings that Cassandra returns for this query.
   var warnings: [String] {
     guard selection.isAggregate || isGrouped else { return [] }
     if restrictions.partition.isEmpty { return ["Aggregation query used without partition key"] }

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Statements that a driver prepares: what their markers are for, and which columns they give.
+/// Prepares statements for drivers by computing their bind marker and result column metadata.
 extension WideColumnSession {
-  /// - Returns: an id of the columns, and what a RESULT of the kind *prepared* has behind the ids.
+  /// - Returns: the result metadata ID, and the part of a Prepared RESULT that follows the IDs.
   func prepare(
     _ statement: CQLStatement, _ context: StatementContext, _ request: CQLRequest
   ) throws(EngineError) -> Outcome {
@@ -57,21 +57,21 @@ extension WideColumnSession {
     let table = try engine.table(modification.table, context)
     let (notes, context) = Self.noting(context, table)
     let plan = try engine.plan(modification, context: context)
-    // The time and the lifetime are read when a statement writes.
+    // Planning does not evaluate TIMESTAMP and TTL, so evaluate them here to record their markers.
     _ = try WriteTime(plan.attributes, table: table, timestamp: 0, context: context)
     return notes.notes
   }
 }
 
-/// What is known of a statement that has not run yet.
+/// The metadata of a prepared statement.
 private struct StatementOutline {
   var markers: [Int: MarkerNotes.Note] = [:]
   var keyMarkers: [Int] = []
   var columns: [SelectionPlan.Output] = []
-  /// That the columns are of; nil for a statement that gives no rows.
+  /// The table of the result columns; nil if the statement returns no rows.
   var table: TableSchema?
 
-  /// - Parameter columns: nil for a statement that gives no rows.
+  /// - Parameter columns: nil if the statement returns no rows.
   func body(
     _ markerCount: Int, _ columns: ColumnSpecifications?, version: UInt8
   ) -> [UInt8] {

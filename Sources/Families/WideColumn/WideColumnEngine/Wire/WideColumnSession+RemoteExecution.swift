@@ -1,7 +1,8 @@
 import EngineAPI
 
-/// A real Cassandra gets one word, the body of a QUERY of protocol 4, and answers with the body of
-/// a RESULT. The levels of consistency are kept here, as cqlsh keeps them.
+/// Relays statements to a real Cassandra server. A request is one word, the body of a version 4
+/// QUERY, and the response is the body of a RESULT. As in cqlsh, the client keeps the consistency
+/// levels.
 extension WideColumnSession: RemoteExecution {
   func relay(_ statement: Span<UInt8>, parameters: Parameters, to server: any RemoteServer)
     throws(EngineError) -> Outcome
@@ -10,7 +11,7 @@ extension WideColumnSession: RemoteExecution {
     guard try CopyStatement(statement) == nil else {
       throw .onlyHere("COPY", hint: "`\\export TABLE to FILE` writes a server's rows.")
     }
-    // What can't be parsed here may be known there.
+    // The server may accept a statement that the local parser rejects.
     var text = statement.withUnsafeBufferPointer { Array($0) }
     let parsed = try? CQLParser(text).parsedAtPrompt()
     if case .shell(let command)? = parsed?.statement {

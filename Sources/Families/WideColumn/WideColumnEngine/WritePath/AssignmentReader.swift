@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Turns assignments and deletions, as typed, into changes of columns.
+/// Converts parsed assignments and deletions to column changes.
 ///
-/// **Source:** Cassandra 4.0, `Operation`: what is refused, and in which words.
+/// **Source:** Cassandra 4.0, `Operation`, for the validation rules and error messages.
 struct AssignmentReader {
   let table: TableSchema
   let context: StatementContext
@@ -44,7 +44,7 @@ struct AssignmentReader {
     return SlotChange(slot: slot, change: change)
   }
 
-  /// Whether a driver has left what the column is to get unset.
+  /// Whether the driver left the assigned value unset.
   private func isUnset(
     _ change: UpdateStatement.Assignment.Change, _ column: ColumnSchema
   ) -> Bool {
@@ -55,7 +55,7 @@ struct AssignmentReader {
     }
   }
 
-  /// `c = term`, also what INSERT does.
+  /// The change for `c = term`, or for a column of an INSERT.
   func setting(_ term: Term, _ column: ColumnSchema) throws(EngineError) -> ColumnChange {
     if !column.isPrimaryKey, term.isUnset(for: column.receiver, in: context.evaluation) {
       return .none
@@ -95,7 +95,7 @@ struct AssignmentReader {
     _ term: Term, _ column: ColumnSchema, _ text: String
   ) throws(EngineError) -> Int64 {
     guard column.type == .counter else { throw refusal(text, "non counter", column) }
-    // A function's or a driver's bigint is accepted too.
+    // A bigint from a function or a driver is accepted too.
     let type: CQLType = if case .constant = term.kind { .counter } else { .bigint }
     guard let bytes = try value(term, column.name, type), bytes.count == 8 else {
       throw .invalidRequest("Invalid null value for counter increment/decrement")
@@ -257,7 +257,7 @@ struct AssignmentReader {
 }
 
 extension Term {
-  /// Whether it can be a map: a literal of one, `{}`, or something that is no literal.
+  /// Whether the term can be a map: a map literal, `{}`, or a term that is not a literal.
   fileprivate var isMap: Bool {
     switch kind {
     case .map: true
@@ -266,7 +266,7 @@ extension Term {
     }
   }
 
-  /// Whether its place decides what it is.
+  /// Whether the term's type depends on its receiver.
   fileprivate var isOpen: Bool {
     switch kind {
     case .null, .marker, .call, .hint: true

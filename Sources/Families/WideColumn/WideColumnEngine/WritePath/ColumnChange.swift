@@ -1,27 +1,27 @@
-/// What a statement does to one column of each row that it touches.
+/// The change that a statement makes to one column of each affected row.
 enum ColumnChange {
-  /// Nothing: a driver has left the value unset.
+  /// No change, because the driver left the value unset.
   case none
-  /// A whole value in the place of the old one; nil removes it.
+  /// Replaces the whole value; nil deletes it.
   case set([UInt8]?)
-  /// Parts are added, or put in the place of those with the same path.
+  /// Adds elements, overwriting any that have the same cell path.
   case addParts(of: [UInt8])
   case prependElements(of: [UInt8])
-  /// Elements of a list with one of these values are removed.
+  /// Removes the list elements that equal any of these values.
   case removeElements([[UInt8]])
-  /// Elements of a set, entries of a map by their keys.
+  /// Removes set elements, or map entries by key.
   case removeParts([[UInt8]])
-  /// One element of a list by its place; nil removes it.
+  /// Sets a list element by index; nil deletes it.
   case setIndex(Int, [UInt8]?)
   case removeIndex(Int)
-  /// One entry of a map; nil removes it.
+  /// Sets a map entry; nil deletes it.
   case setEntry(key: [UInt8], [UInt8]?)
-  /// One field of a user type; nil removes it.
+  /// Sets a field of a user type; nil deletes it.
   case setField(Int, [UInt8]?)
-  /// A counter goes up or, by a negative amount, down.
+  /// Increments a counter, or decrements it if the amount is negative.
   case count(Int64)
 
-  /// Whether the column's present elements decide what is written.
+  /// Whether the change must read the current list before writing.
   var readsList: Bool {
     switch self {
     case .removeElements, .setIndex, .removeIndex: true
@@ -30,7 +30,7 @@ enum ColumnChange {
   }
 }
 
-/// A change and the column that it is made to.
+/// A change together with the slot of its column.
 struct SlotChange {
   var slot: Int
   var change: ColumnChange

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What must hold for a modification to be applied, with its values worked out.
+/// The IF clause of a modification, with its terms evaluated.
 enum ConditionPlan {
   case none
   case ifExists
@@ -25,8 +25,8 @@ enum ConditionPlan {
     }
   }
 
-  /// Refuses contrary conditions on one row of a batch.
-  /// - Parameter other: of the same row, from a statement before.
+  /// Rejects conflicting kinds of condition on the same row in a batch.
+  /// - Parameter other: an earlier statement's condition on the same row.
   func checkMixing(with other: ConditionPlan) throws(EngineError) {
     let what: String
     switch (other, self) {
@@ -41,8 +41,8 @@ enum ConditionPlan {
     throw .invalidRequest("Cannot mix \(what) for the same row")
   }
 
-  /// Slots of the columns that are looked at, each once, in the order of the text, static ones
-  /// last; nil if it is whole rows that are looked at.
+  /// The distinct slots of the compared columns in source order, with static columns last; nil
+  /// unless the condition compares columns.
   func slots(in table: TableSchema) -> [Int]? {
     guard case .ifAll(let conditions) = self else { return nil }
     var slots: [Int] = []
@@ -62,7 +62,7 @@ enum ConditionPlan {
     return part.isEmpty ? .none : .ifAll(part)
   }
 
-  /// No condition is on a column of single rows.
+  /// Whether the condition compares no regular columns.
   func looksOnlyAtStatic(in table: TableSchema) -> Bool {
     switch self {
     case .none, .ifExists, .ifNotExists: true
@@ -70,8 +70,8 @@ enum ConditionPlan {
     }
   }
 
-  /// - Parameter exists: whether the row, or the partition's static columns if those are meant, is
-  ///   there.
+  /// - Parameter exists: whether the row exists, or the static row if the condition applies to
+  ///   that.
   func holds(for view: RowView, exists: Bool) throws(EngineError) -> Bool {
     switch self {
     case .none: return true
@@ -99,9 +99,9 @@ struct ColumnCondition {
   let slot: Int
   let part: Part
   let comparison: RelationOperator
-  /// Of what is compared.
+  /// The type of the compared column, element or field.
   let type: CQLType
-  /// One, unless the operator is IN.
+  /// The values to compare with: exactly one, unless the operator is IN.
   let values: [[UInt8]?]
 
   init(
@@ -215,7 +215,7 @@ struct ColumnCondition {
     }
   }
 
-  // MARK: - Deciding
+  // MARK: - Evaluation
 
   func holds(for view: RowView) throws(EngineError) -> Bool {
     let found = found(in: view)
@@ -251,7 +251,8 @@ struct ColumnCondition {
     }
   }
 
-  /// A collection of cells that has none is the empty one.
+  /// The serialized empty collection, which equals null for a multi-cell column; nil for other
+  /// types.
   private var emptyCollection: [UInt8]? {
     guard case .whole = part, type.isMultiCell, type.isCollection else { return nil }
     return [0, 0, 0, 0]

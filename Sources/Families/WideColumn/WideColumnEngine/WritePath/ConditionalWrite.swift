@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// A lightweight transaction: modifications of one partition that are applied only if what they
-/// expect is there.
+/// A lightweight transaction: modifications of one partition that are applied only if all of their
+/// conditions hold.
 ///
 /// **Source:** Cassandra 4.0, `CQL3CasRequest` and `ModificationStatement.buildCasResultSet`.
-/// **Differs:** one node decides at once; the Paxos rounds belong to the cluster.
+/// **Differs:** a single node decides immediately. Paxos rounds run only in a cluster.
 struct ConditionalWrite {
   let plans: [ModificationPlan]
   let isBatch: Bool
@@ -13,12 +13,12 @@ struct ConditionalWrite {
 
   private static let appliedColumn = SelectionPlan.Output(name: "[applied]", type: .boolean)
 
-  /// The answer of a write that was made.
+  /// The result of a write that was applied.
   static let applied = TypedRows(columns: [appliedColumn], rows: [[[1]]])
 
   private var table: TableSchema { plans[0].table }
 
-  /// The one partition that all modifications are of.
+  /// The single partition that all of the modifications must target.
   func partition() throws(EngineError) -> PartitionKey {
     var found: PartitionKey?
     for plan in plans {
@@ -50,12 +50,12 @@ struct ConditionalWrite {
 
   /// A condition on one row.
   private struct Check {
-    /// Nil for the partition's static columns.
+    /// The row's clustering values; nil for the static row.
     var clustering: [[UInt8]]?
     var condition: ConditionPlan
   }
 
-  /// A comparison of a static column is about the partition, whichever row its statement changes.
+  /// A condition on a static column applies to the partition, whichever row its statement changes.
   private func checks() throws(EngineError) -> [Check] {
     var checks: [Check] = []
     for plan in plans where plan.condition.isPresent {
@@ -96,7 +96,7 @@ struct ConditionalWrite {
     }
     if holds { return nil }
     var found = rows.sorted { $0.key.lexicographicallyPrecedes($1.key) }.map(\.value)
-    // A row, if there is any, tells a partition without static values from none at all.
+    // Read the first row to distinguish a partition without static values from a missing partition.
     if checks.allSatisfy({ $0.clustering == nil }), let first = try firstRow(of: partition) {
       found = [first]
     }
@@ -111,7 +111,7 @@ struct ConditionalWrite {
     return try reader.next()
   }
 
-  /// `[applied]` false, and what was found instead.
+  /// The result with `[applied]` false and the current values.
   private func refusal(_ partition: PartitionKey, _ staticRow: Row?, _ found: [Row]) -> TypedRows {
     let compared = plans.filter(\.condition.isPresent).map { $0.condition.slots(in: table) }
     let lookedAt = compared.flatMap { $0 ?? [] }

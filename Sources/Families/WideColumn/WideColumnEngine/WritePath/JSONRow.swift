@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// The row of `INSERT … JSON`.
+/// Decodes the row of an `INSERT … JSON`.
 enum JSONRow {
-  /// The values of all columns of the table, as the text says them.
+  /// The change for each column of the table, decoded from the JSON text.
   static func values(
     _ term: Term, defaultsToUnset: Bool, table: TableSchema, context: StatementContext
   ) throws(EngineError) -> [(slot: Int, change: ColumnChange)] {
@@ -59,7 +59,7 @@ enum JSONRow {
     }
   }
 
-  /// A key in JSON is folded to lower case, unless it holds a quoted name.
+  /// The column name for a JSON key, which is lowercased unless it is quoted.
   private static func name(of member: JSON.Member) -> String {
     let text = member.name
     if text.utf8.count >= 2, text.hasPrefix("\""), text.hasSuffix("\"") {
@@ -68,7 +68,7 @@ enum JSONRow {
     return text.lowercased()
   }
 
-  /// A clustering column that is not mentioned, where only static columns are: the row is static.
+  /// Whether this is an omitted clustering column in an insert that sets only static columns.
   private static func isAbsentStaticKey(
     _ pair: (slot: Int, change: ColumnChange), _ table: TableSchema, _ members: [JSON.Member]
   ) -> Bool {

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// An INSERT, an UPDATE or a DELETE, checked: which rows, which changes, on what condition.
+/// A validated INSERT, UPDATE or DELETE: its target rows, column changes and condition.
 ///
-/// **Source:** Cassandra 4.0, `ModificationStatement` and its kin: what is refused, and in which
-/// words.
+/// **Source:** Cassandra 4.0, `ModificationStatement` and its subclasses, for the validation rules
+/// and error messages.
 struct ModificationPlan {
   let table: TableSchema
   let kind: StatementKind
@@ -11,11 +11,11 @@ struct ModificationPlan {
   var changes: [SlotChange]
   let condition: ConditionPlan
   var attributes: Attributes
-  /// The row is there even if all its columns are null.
+  /// Whether it writes a row marker, which keeps the row alive even if all of its columns are null.
   let writesMarker: Bool
   var context: StatementContext
 
-  /// Nothing but static columns is changed.
+  /// Whether the statement changes only static columns.
   var changesOnlyStatic: Bool {
     !changes.isEmpty && changes.allSatisfy { table.columns[$0.slot].isStatic }
   }

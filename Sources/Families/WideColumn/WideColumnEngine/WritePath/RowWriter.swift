@@ -1,21 +1,21 @@
 import EngineAPI
 
-/// Turns the changes of statements into cells of a mutation.
+/// Converts the column changes of statements to the cells of a mutation.
 struct RowWriter {
   let engine: WideColumnEngine
   private(set) var mutation = Mutation()
-  /// Counters that this mutation has already changed: they count on from there.
+  /// The current values of the counters that this mutation has already changed, by cell key.
   private var counts: [[UInt8]: Int64] = [:]
-  /// The row being written, as the statement sees it so far; nil if that does not matter.
+  /// The current row, including the statement's changes so far; nil if no change needs to read it.
   private var present: Row?
-  /// Of the row being written; none for the static columns.
+  /// The clustering values of the row being written; empty for the static row.
   private var clustering: [[UInt8]] = []
 
   /// A counter's tombstone hides all increments, even later ones (CASSANDRA-7346). A compaction
   /// would never purge a tombstone with the highest possible timestamp.
   private static let counterTombstoneTimestamp = Int64.max - 1
 
-  /// The size of the mutation at which the budget is asked for memory next.
+  /// The mutation size at which the memory budget is checked next.
   private var nextPollBytes = StatementBudget.batchSizeBytes
 
   init(engine: WideColumnEngine) { self.engine = engine }
@@ -28,7 +28,7 @@ struct RowWriter {
     try engine.environment.budget.checkLimits(taking: 4 * mutation.sizeBytes)
   }
 
-  /// Adds what a statement does to one partition.
+  /// Adds a statement's changes to one partition to the mutation.
   mutating func write(
     _ plan: ModificationPlan, to partition: PartitionKey, at time: WriteTime
   ) throws(EngineError) {
@@ -50,7 +50,7 @@ struct RowWriter {
     }
   }
 
-  /// The row as it is, if what it holds decides what is written; nil if it does not matter.
+  /// Reads the current row if any change depends on it; nil otherwise.
   private func presentRow(
     _ changes: [SlotChange], _ clustering: [[UInt8]], _ table: TableSchema,
     _ read: () throws(EngineError) -> Row?
@@ -161,7 +161,7 @@ struct RowWriter {
     }
   }
 
-  /// A cell, or a tombstone for nil.
+  /// Writes a cell, or a tombstone if `value` is nil.
   private mutating func put(
     _ key: [UInt8], _ value: [UInt8]?, _ table: TableSchema, at time: WriteTime,
     element: (key: [UInt8], column: CQLType)? = nil
@@ -192,7 +192,7 @@ struct RowWriter {
     }
   }
 
-  /// A part of a list or a user type; what follows in the same statement sees it.
+  /// Writes an element of a list or user type, which later changes in the same statement can see.
   private mutating func putElement(
     _ path: [UInt8], _ value: [UInt8]?, _ key: [UInt8], _ column: ColumnSchema,
     _ table: TableSchema, at time: WriteTime
@@ -237,7 +237,7 @@ struct RowWriter {
     return elements[index].path
   }
 
-  /// One node stores a counter as its sum. A coordinator sends only the increment.
+  /// A standalone node stores a counter's total. A coordinator sends only the increment.
   private mutating func count(
     _ amount: Int64, _ key: [UInt8], _ present: [UInt8]?, _ table: TableSchema,
     at time: WriteTime
@@ -252,7 +252,7 @@ struct RowWriter {
 }
 
 extension Restrictions {
-  /// The rows that are named, by their clustering values.
+  /// The clustering keys of the rows that the WHERE clause lists.
   func clusteringKeys() throws(EngineError) -> [[[UInt8]]] {
     var rows: [[[UInt8]]] = [[]]
     for restriction in clustering.all {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Modifications, alone and in batches, with conditions and without.
+/// Executes modifications and batches, with or without conditions.
 extension WideColumnEngine {
   /// Plans one modification.
   func plan(
@@ -20,7 +20,7 @@ extension WideColumnEngine {
   }
 
   /// Runs one modification.
-  /// - Returns: what a lightweight transaction says of itself; nil for all others.
+  /// - Returns: the `[applied]` result of a lightweight transaction; nil for any other write.
   func execute(_ plan: ModificationPlan) throws(EngineError) -> TypedRows? {
     let context = plan.context
     if try changeSetting(plan) { return nil }
@@ -35,7 +35,8 @@ extension WideColumnEngine {
     return nil
   }
 
-  /// The time of a write that does not say one itself: its client's, or the next one.
+  /// The timestamp of a write without USING TIMESTAMP: the client's default, or else the clock's
+  /// next.
   private func timestamp(for context: StatementContext) -> Int64 {
     let now = environment.time.nowMilliseconds
     guard let timestamp = context.timestamp else { return clock.next(nowMilliseconds: now) }
@@ -62,10 +63,10 @@ extension WideColumnEngine {
 
   // MARK: - Batches
 
-  /// Runs modifications together.
+  /// Executes a batch.
   /// - Parameters:
-  ///   - contexts: one for each of them, where they have come apart.
-  /// - Returns: what a lightweight transaction says of itself; nil for all others.
+  ///   - contexts: one context per modification, if the driver sent them as separate statements.
+  /// - Returns: the `[applied]` result of a lightweight transaction; nil for any other batch.
   func execute(
     _ batch: BatchStatement, context: StatementContext, contexts: [StatementContext]? = nil
   ) throws(EngineError) -> TypedRows? {

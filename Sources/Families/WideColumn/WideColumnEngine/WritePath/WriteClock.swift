@@ -1,10 +1,10 @@
-/// Gives out timestamps: microseconds since 1970, each later than all before, however the engine's
-/// clock stands.
+/// Generates strictly increasing timestamps in microseconds since 1970, even if the engine's clock
+/// stops or goes backward.
 ///
-/// Its state is one number, which every record of the commit log holds: so an engine that is opened
-/// anew gives out the same ones.
+/// Its only state is the last timestamp, which every commit log record stores, so a reopened engine
+/// continues with the same sequence.
 struct WriteClock {
-  /// The last one given.
+  /// The last generated timestamp.
   var last: Int64 = 0
   /// Set on a node of a cluster, whose timestamps must be comparable with those of other nodes.
   var source: (any TimestampSource)?
@@ -14,8 +14,8 @@ struct WriteClock {
     return last
   }
 
-  /// Takes note of a time that a client has given, so that what is written next is later. One that
-  /// is far ahead would keep other clients from changing anything.
+  /// Advances the clock to a client's timestamp, so that later writes supersede it. A timestamp far
+  /// in the future is ignored, since adopting it would make other clients' writes ineffective.
   mutating func note(_ timestamp: Int64, nowMilliseconds: Int64) {
     if timestamp / 1000 <= nowMilliseconds + Self.leadMillisecondsMax {
       last = max(last, timestamp)
@@ -25,7 +25,7 @@ struct WriteClock {
 
   private static let leadMillisecondsMax: Int64 = 1000
 
-  /// A place for elements that are added to a list, behind all that were added before.
+  /// A stamp that sorts new list elements after all earlier ones.
   mutating func nextListStamp() -> Int64 {
     last = source?.nextTimestamp() ?? last + 1
     return last

@@ -1,18 +1,18 @@
 import EngineAPI
 
-/// `USING TIMESTAMP … AND TTL …`, worked out.
+/// The evaluated `USING TIMESTAMP … AND TTL …` of a write.
 struct WriteTime: Equatable, Sendable {
-  /// `USING TTL` takes at most twenty years.
+  /// The maximum TTL: twenty years.
   static let timeToLiveSecondsMax: Int32 = 20 * 365 * 24 * 60 * 60
-  /// Seconds since 1970; what expires later than this is refused, as it is by Cassandra 4.0.
+  /// The latest allowed expiration time, in seconds since 1970, as in Cassandra 4.0.
   static let expirySecondsMax: Int64 = 2_147_483_646
 
-  /// In microseconds.
+  /// The write timestamp, in microseconds.
   var timestamp: Int64
   var expiry: Cell.Expiry?
   var nowMilliseconds: Int64
 
-  /// - Parameter clock: gives the timestamp unless the statement says one.
+  /// - Parameter timestamp: the default, used unless the statement has USING TIMESTAMP.
   init(
     _ attributes: Attributes, table: TableSchema, timestamp: Int64, context: StatementContext
   ) throws(EngineError) {
@@ -33,7 +33,7 @@ struct WriteTime: Equatable, Sendable {
       atMilliseconds: nowMilliseconds + Int64(seconds) * 1000, timeToLiveSeconds: seconds)
   }
 
-  /// - Returns: nil if a driver has left it unset.
+  /// - Returns: nil if the driver left the timestamp unset.
   static func timestamp(
     _ term: Term, _ context: StatementContext
   ) throws(EngineError) -> Int64? {
@@ -53,7 +53,7 @@ struct WriteTime: Equatable, Sendable {
     return value
   }
 
-  /// - Returns: nil if a driver has left it unset.
+  /// - Returns: nil if the driver left the TTL unset.
   private static func timeToLive(
     _ term: Term, _ context: StatementContext
   ) throws(EngineError) -> Int32? {

@@ -1,17 +1,18 @@
 import ChangeCapture
 import EngineAPI
 
-/// A row for each row, written with the change's number as its time, so an older one is hidden.
+/// A CDC target that writes one row per source row. The change's sequence number is the write
+/// timestamp, so an older change never overwrites a newer one.
 struct WideColumnTarget: ChangeTarget {
   let family = "cql"
 
-  /// PostgreSQL's types that Cassandra has, too; all others are kept as text.
+  /// The PostgreSQL types that have a Cassandra equivalent. All others are stored as text.
   private static let types = [
     "smallint": "smallint", "integer": "int", "bigint": "bigint", "numeric": "decimal",
     "real": "float", "double precision": "double", "boolean": "boolean", "date": "date",
     "uuid": "uuid",
   ]
-  /// What a collection becomes, whose documents have no columns.
+  /// The columns for a document collection, which has no fixed schema.
   private static let documentColumns = [
     FlowShape.Column(name: "_id", type: "text", isKey: true),
     FlowShape.Column(name: "document", type: "text", isKey: false),
@@ -93,7 +94,7 @@ struct WideColumnTarget: ChangeTarget {
     let columns = columns(shape)
     let key = shape.columns.isEmpty ? [JSON.Member("_id", .string(change.name))] : change.key
     guard var row = change.row else {
-      // A row under an earlier primary key went with the table that had this key.
+      // A row with an earlier primary key was dropped along with the table that used that key.
       guard fits(key, columns) else { return [] }
       let conditions = columns.filter(\.isKey).map { column in
         let value = key.first { $0.name == column.name }?.value ?? .null

@@ -7,7 +7,7 @@ extension NodeTime: TimestampSource {}
 
 /// One node's engine as a replica: it stores cells, and returns them with their tombstones.
 final class CassandraReplica: Replica {
-  /// How much a read may return. It always ends after a whole row or partition.
+  /// The limit of a read. A page always ends after a whole row or partition.
   enum Limit {
     case rows(Int)
     case partitions(Int)
@@ -17,7 +17,7 @@ final class CassandraReplica: Replica {
   private static let mutationSizeBytes = 16 << 20
 
   let node: StorageNode
-  /// The nodes that own tokens, and those that are down, as its drivers last heard.
+  /// The token owners and down nodes that were last announced to this node's drivers.
   var announcedOwners: [Int] = []
   var announcedDown: [Int] = []
   private let time: any TimeSource
@@ -118,7 +118,7 @@ private struct Scan {
   var fillsCache = true
   private(set) var iterators: [LSMIterator] = []
   private(set) var boundary: [UInt8]?
-  /// Rows or partitions, by the limit.
+  /// The number of rows or partitions read, depending on the kind of limit.
   private(set) var count = 0
   private var cells: [ReplicaCell] = []
   private var tombstones: [ReplicaCell] = []

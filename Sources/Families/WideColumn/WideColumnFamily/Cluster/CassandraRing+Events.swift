@@ -2,7 +2,7 @@ import Simulation
 import Topologies
 import WideColumnEngine
 
-/// The events that tell drivers about other nodes. Each node reports its own view from gossip.
+/// The events that notify drivers about other nodes. Each node reports its own view from gossip.
 ///
 /// **Source:** Cassandra's `native_protocol_v5.spec`, section 4.2.6.
 extension CassandraRing {

@@ -100,7 +100,7 @@ final class CassandraRing: RingDatabase {
     }
   }
 
-  /// The coordinator gets the new epoch first, so after a crash its schema is the one that counts.
+  /// The coordinator gets the new epoch first, so its schema wins after a crash.
   func changeSchema(
     on coordinator: Int, in cluster: RingCluster, _ change: () throws(EngineError) -> Void
   )

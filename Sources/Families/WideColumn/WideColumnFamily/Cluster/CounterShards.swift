@@ -58,7 +58,7 @@ enum CounterShards {
     return counters
   }
 
-  /// Nil for a tombstone.
+  /// The count in a counter cell; nil for a tombstone.
   private static func value(of cell: ReplicaCell) -> Int64? {
     guard StoredCell.Header(cell.value)?.kind == .live else { return nil }
     return cell.value.suffix(8).reduce(0) { $0 << 8 | Int64($1) }
@@ -68,7 +68,7 @@ enum CounterShards {
     StoredCell.Header(cell.value)?.timestamp ?? 0
   }
 
-  /// A live cell's bytes with another count, which is in the last eight, and another timestamp.
+  /// Copies a live cell with a new timestamp and a new count, which occupies its last eight bytes.
   private static func bytes(_ value: Int64, timestamp: Int64, like cell: ReplicaCell) -> [UInt8] {
     var bytes = Array(cell.value.dropFirst(StoredCell.headerSizeBytes).dropLast(8))
     bytes.append(bigEndian: value)

@@ -5,7 +5,7 @@ import Topologies
 /// A cursor over cells that it fetches from the replicas one page at a time. The pages start small
 /// and grow, so a query with a LIMIT reads little, and a long scan takes few round trips.
 final class PagedCells: CellSource {
-  /// The live cells of a part of the keys, in ascending order.
+  /// The live cells of a key range, in ascending order.
   struct Page {
     var cells: [ReplicaCell]
     /// The page has every live cell in this range.
