@@ -5,16 +5,16 @@ import TestKit
 import Testing
 import Topologies
 
-/// A family on several nodes, driven by lines. Each is answered on one.
+/// A multi-node cluster of one family for tests. Each input line produces one line of output.
 ///
-/// | line | goes to |
+/// | Line | Target |
 /// | --- | --- |
-/// | `get a` | whoever leads |
+/// | `get a` | the current leader |
 /// | `n2: get a`, `B: get a`, `B@n2: get a` | a node, a session, a session at a node |
 /// | `\stop n1`, `\advance 1s` | the cluster |
-/// | `\pass 500` | the clock: milliseconds |
+/// | `\pass 500` | the clock, in milliseconds |
 /// | `\undo`, `\crash`, `\perform` | the host |
-/// | `\claim TOPIC` | what a view says |
+/// | `\claim TOPIC` | a view's conclusion |
 package final class ClusterBench {
   package let host: EngineHost
   private let clock = VirtualClock()
@@ -22,7 +22,7 @@ package final class ClusterBench {
   /// Formats the view that `\versions` reads. Its type is internal to `Topologies`.
   package var describeVersions: (any Snapshot) -> String = { _ in "no format for versions" }
 
-  /// - Parameter topology: as `\topology` takes it; nil for one node.
+  /// - Parameter topology: the arguments of `\topology`, or nil for a single node.
   package init(_ family: Family, _ topology: String?, disk: any Disk = MemoryDisk())
     throws(EngineError)
   {

@@ -7,7 +7,8 @@ import TestKit
 import Testing
 import Workbench
 
-/// A prompt whose `\connect` reaches another workbench: both doors, without a socket between them.
+/// A prompt whose `\connect` reaches another workbench, testing both client and server without a
+/// socket.
 package final class ConnectedPrompt {
   package let network: LoopbackNetwork
   package let console: Console
@@ -16,7 +17,7 @@ package final class ConnectedPrompt {
   private let output = TextBuffer()
   private var reportedMilliseconds: Int64 = 0
 
-  /// Files by name.
+  /// In-memory files by name.
   private final class Files: FileStore {
     var contents: [String: TextBuffer] = [:]
 
@@ -36,7 +37,8 @@ package final class ConnectedPrompt {
     func paths(startingWith prefix: String) -> [String] { [] }
   }
 
-  /// - Parameter protocols: in the order in which hints list them; nil for that of the families.
+  /// - Parameter protocols: the wire protocols in the order in which hints list them, or nil for
+  ///   the order of the families.
   package init(_ families: [Family], protocols: [WireProtocol]? = nil) {
     let protocols = protocols ?? families.compactMap { $0.support(WireProtocol.self) }
     self.families = families
@@ -63,7 +65,8 @@ package final class ConnectedPrompt {
     }
   }
 
-  /// What a line brings. Lines in brackets are what happens beside the prompt.
+  /// Runs a line and returns its output. Lines in parentheses are events that happen outside the
+  /// prompt.
   package func reply(_ line: String) -> String {
     let rest = String(line.drop { $0 != ")" }.dropFirst(2))
     switch line.prefix(while: { $0 != ")" }) {
@@ -83,7 +86,7 @@ package final class ConnectedPrompt {
       let parts = rest.split(separator: "=", maxSplits: 1).map(String.init)
       network.variables[parts[0]] = parts.dropFirst().first
     case "(client file":
-      // The path, the permissions in octal, and the lines.
+      // The arguments are the path, the permissions in octal, and the file's lines.
       let words = rest.split(separator: " ")
       network.files[String(words[0])] = ClientFile(
         contents: Array(words.dropFirst(2).joined(separator: "\n").utf8),

@@ -6,8 +6,7 @@ import Testing
 import Topologies
 import Workbench
 
-/// Clients without sockets: what they send goes in, what they are to get comes out, and time stands
-/// still until it is moved.
+/// A server harness with simulated clients instead of sockets, and a manual clock.
 package final class Harness {
   package let workbench: Workbench
   package let reception: ConnectionManager
@@ -25,12 +24,12 @@ package final class Harness {
     reception = ConnectionManager(workbench)
   }
 
-  /// Puts the first family on shards.
+  /// Shards the first family.
   package func shard(_ options: String...) throws {
     try workbench.replicate(0, on: Topology(parsing: ["sharded"] + options))
   }
 
-  /// A client of a family comes.
+  /// Opens a client connection to `family` with the given ID.
   package func open(_ id: Int, _ family: String) {
     guard let service = services.first(where: { $0.family == family }) else {
       Issue.record("the harness has no family '\(family)'")
@@ -41,14 +40,14 @@ package final class Harness {
       id, service, address: "127.0.0.1:\(50_000 + id)", serverAddress: "127.0.0.1:\(service.port)")
   }
 
-  /// One more client comes.
+  /// Opens a new client connection and returns its ID.
   /// - Parameter family: nil for the first one.
   package func connect(_ family: String? = nil) -> Int {
     open(lastID + 1, family ?? workbench.familyNames[0])
     return lastID
   }
 
-  /// Gives bytes to the dialogue, and takes what the client gets by that.
+  /// Sends bytes to the server and returns what the client receives.
   package func send(_ bytes: [UInt8], from id: Int) -> [UInt8] {
     reception.receive(bytes, from: id)
     return take(id)
@@ -58,13 +57,13 @@ package final class Harness {
     String(decoding: send(Array(text.utf8), from: id), as: UTF8.self)
   }
 
-  /// As ``send(_:from:)`` for a client that reads nothing more.
+  /// Like ``send(_:from:)``, for a client that stops reading after the first delivery.
   package func sendOnce(_ bytes: [UInt8], from id: Int) -> [UInt8] {
     reception.receive(bytes, from: id)
     return reception.takeDeliveries().filter { $0.id == id }.flatMap(\.bytes)
   }
 
-  /// What a client has got since it was asked last.
+  /// Returns the bytes that a client has received since the last call.
   package func take(_ id: Int) -> [UInt8] {
     reception.note(unsentSizeBytes: 0, of: id)
     repeat {
@@ -77,13 +76,13 @@ package final class Harness {
     return received.removeValue(forKey: id) ?? []
   }
 
-  /// Sends what a driver has sent with some bytes changed, left out or doubled, on a connection of
-  /// its own, until the server ends it.
+  /// Sends randomly corrupted copies of a driver's messages on a new connection, until the server
+  /// closes it.
   /// - Returns: how many messages were sent.
   package func sendMangled(_ messages: [[UInt8]], _ random: inout SeededRandom) -> Int {
     let id = connect()
     defer { leave(id) }
-    // Mostly some messages are whole, so that the later ones are reached.
+    // Often leave the first messages intact, so that later ones are reached.
     let wholeCount = random.below(2) == 0 ? 0 : random.below(messages.count)
     for (index, message) in messages.enumerated() {
       guard !ended.contains(id) else { return index }
@@ -96,14 +95,15 @@ package final class Harness {
 
   package func wait(milliseconds: Int64) { workbench.clock.advance(byMilliseconds: milliseconds) }
 
-  /// The first bytes of a connection of its own, as the thread of the sockets sees them.
+  /// Handles the first bytes of a new connection as the socket thread would, such as a cancel
+  /// request.
   package func handleEarly(at bytes: [UInt8]) -> [UInt8]? {
     reception.cancellations.handleEarly(at: bytes, for: services)
   }
 }
 
 extension [UInt8] {
-  /// With up to three bytes changed, left out or doubled.
+  /// Returns a copy with up to three bytes changed, removed or duplicated.
   func mangled(_ random: inout SeededRandom) -> [UInt8] {
     var bytes = self
     for _ in 0..<random.below(4) where !bytes.isEmpty {

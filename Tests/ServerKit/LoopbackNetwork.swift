@@ -2,21 +2,22 @@ import EngineAPI
 import RemoteClient
 import Server
 
-/// A network without sockets, at whose usual ports a harness answers. It is used by one test.
+/// A socketless network on which a harness serves the default ports. Each instance is used by only
+/// one test.
 package final class LoopbackNetwork: Network, @unchecked Sendable {
-  /// Nil while the server is away.
+  /// The server, or nil while it is down.
   package var server: Harness?
-  /// What was sent on each connection, piece by piece.
+  /// The bytes sent on each connection, one element per write.
   package private(set) var sent: [[[UInt8]]] = []
-  /// Changes what the server answers.
+  /// Transforms the server's responses.
   package var alter: ([UInt8]) -> [UInt8] = { $0 }
   /// The server runs the next request that contains this text, and then the connection breaks.
   package var lostResponseMarker: String?
-  /// Answers at other ports than the usual ones.
+  /// Mock handlers for non-default ports.
   package var others: [Int: ([UInt8]) -> [UInt8]] = [:]
   package var variables = ["USER": "postgres"]
   package var files: [String: ClientFile] = [:]
-  /// Only sleeping advances it.
+  /// The current time, which advances only during sleeps.
   package private(set) var nowMilliseconds: Int64 = 0
   package var whileSleeping: () -> Void = {}
 
@@ -58,10 +59,11 @@ package final class LoopbackNetwork: Network, @unchecked Sendable {
 }
 
 private final class LoopbackLink: Link {
-  /// A driver that waits for so many slices waits for ever: nothing happens meanwhile.
+  /// The number of wait slices after which a driver counts as blocked forever, since nothing else
+  /// runs in the meantime.
   private static let waitCountMax = 20
 
-  /// Takes what is sent, and gives what has come; nil when the connection is over.
+  /// Sends bytes and returns those received, or nil if the connection is closed.
   private let exchange: ([UInt8]) -> [UInt8]?
   private let end: () -> Void
   private var input: [UInt8] = []

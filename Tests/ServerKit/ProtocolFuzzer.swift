@@ -4,7 +4,7 @@ import TestKit
 import Testing
 import Workbench
 
-/// Sends each side of a family's protocol what the other side has sent, with some bytes damaged.
+/// Fuzzes both sides of a family's protocol with corrupted copies of the other side's messages.
 package struct ProtocolFuzzer {
   private let family: Family
   /// The lines of the family's `\connect` script that reach the first server.

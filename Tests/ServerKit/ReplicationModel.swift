@@ -13,7 +13,7 @@ package struct ReplicationModel: Sendable {
   var questions: [String]
   var statements: @Sendable (inout SeededRandom) -> [String]
   var transaction: (begin: String, ends: [String])?
-  /// Statements that decide the outcome of a write that timed out.
+  /// Statements that resolve the outcome of a write that timed out.
   var resolving: [String]
 
   package init(
@@ -25,7 +25,7 @@ package struct ReplicationModel: Sendable {
     (self.statements, self.transaction, self.resolving) = (statements, transaction, resolving)
   }
 
-  /// - Parameter topology: as `\topology` takes it.
+  /// - Parameter topology: the arguments of `\topology`.
   package func check(on topology: String, sourceLocation: SourceLocation = #_sourceLocation) {
     Fuzzing.onLargeStack {
       forAll(
@@ -61,14 +61,15 @@ package struct ReplicationModel: Sendable {
 
 }
 
-/// A cluster, and what one engine would have come to by what clients were told.
+/// A cluster, and a single engine that has run the statements acknowledged to clients.
 private struct Comparison {
   private let family: ReplicationModel
   private let cluster: ClusterBench
-  /// All that one engine has done.
+  /// The statements that the single engine has run.
   private var log: [String]
   private var model: ClusterBench
-  /// For each line: how many steps it took the cluster, and how long the log was before.
+  /// For each line, the number of undo steps that it took on the cluster and the length of `log`
+  /// before it.
   private var groups: [(stepCount: Int, logCount: Int)] = []
   private var stepCount = 0
   private var isInTransaction = false
@@ -92,7 +93,7 @@ private struct Comparison {
     return bench
   }
 
-  /// Another past of the one engine.
+  /// Rebuilds the single engine from a different statement log.
   private mutating func replaceLog(_ new: [String]) throws(EngineError) {
     (log, model) = (new, try alone(new))
   }
@@ -110,7 +111,7 @@ private struct Comparison {
       let wasInTransaction = isInTransaction
       if let complaint = try step(line) { return "\(line): \(complaint)" }
       groups.append((stepCount, logCount))
-      // Going back into a transaction would need the other half of it.
+      // Do not undo into a transaction, since that would leave it half applied.
       if isInTransaction || wasInTransaction { groups.removeAll() }
     }
     if isInTransaction, let end = family.transaction?.ends.last, let complaint = try step(end) {
@@ -122,7 +123,7 @@ private struct Comparison {
 
   private mutating func step(_ line: String) throws(EngineError) -> String? {
     let answer = run(line)
-    // What is asked of a node may be old.
+    // Skip commands, and reads from a specific node, which may be stale.
     if line.hasPrefix("\\") || family.questions.contains(where: { line.hasSuffix(": \($0)") }) {
       return nil
     }
@@ -134,7 +135,7 @@ private struct Comparison {
       "Unavailable",
     ]
     if hasNotHappened.contains(where: { answer.hasPrefix("error \($0)") }) {
-      // A transaction that has only read is over, whether that can be told or not.
+      // The failed EXEC ends a read-only transaction, whether or not the client can detect that.
       let isOver = answer.hasPrefix("error CLUSTERDOWN") && isInTransaction && text == "EXEC"
       return isOver ? try rollBack() : nil
     }
@@ -149,7 +150,7 @@ private struct Comparison {
     return answer == due ? nil : "answers \(answer), and one engine \(due)"
   }
 
-  /// The cluster has forgotten a transaction.
+  /// Rolls back the model's transaction after the cluster has lost it.
   private mutating func rollBack() throws(EngineError) -> String? {
     guard isInTransaction, let end = family.transaction?.ends.last else {
       return "a transaction was lost that nobody began"
@@ -160,7 +161,8 @@ private struct Comparison {
     return nil
   }
 
-  /// It is open whether a write has happened: either is right, and nothing else.
+  /// Resolves a write whose outcome is unknown. The cluster must match the model either with or
+  /// without it.
   private mutating func decide(_ line: String) throws(EngineError) -> String? {
     var without = log
     if isInTransaction, let end = family.transaction?.ends.last {

@@ -21,7 +21,7 @@ package struct ShardingModel: Sendable {
     (self.statements, self.hasTransactions) = (statements, hasTransactions)
   }
 
-  /// - Parameter topology: as `\topology` takes it.
+  /// - Parameter topology: the arguments of `\topology`.
   package func check(on topology: String, sourceLocation: SourceLocation = #_sourceLocation) {
     Fuzzing.onLargeStack {
       forAll(
@@ -34,7 +34,7 @@ package struct ShardingModel: Sendable {
     }
   }
 
-  /// Statements that belong together, or something that happens to the shards.
+  /// Generates a group of related statements, or a cluster event.
   private func group(_ random: inout SeededRandom) -> [String] {
     let node = "n\(1 + random.below(4))"
     switch random.below(13) {
@@ -56,9 +56,10 @@ package struct ShardingModel: Sendable {
 
 }
 
-/// Shards, and what one engine would have come to by what clients were told.
+/// A sharded cluster, and the log of statements acknowledged to clients for replay on a single
+/// engine.
 private struct SpreadComparison {
-  /// What a client is told where a shard is not there: it has happened, or it has not.
+  /// Errors that an unavailable shard causes. They leave the statement's outcome unknown.
   private static let open = [
     "error unreachable", "error 40001", "error 40003", "error 08006", "error connection",
     "error 55P03",
@@ -81,7 +82,7 @@ private struct SpreadComparison {
     return bench
   }
 
-  /// Without what shards have cost.
+  /// Removes the trailing shard statistics from the output.
   private static func bare(_ answer: String) -> String {
     guard let start = answer.range(of: " (n") ?? answer.range(of: " (sent to ") else {
       return answer
@@ -114,7 +115,8 @@ private struct SpreadComparison {
     where family.hasTransactions || line.hasPrefix("\\") { _ = cluster.run(line) }
   }
 
-  /// Either all of it has happened, or nothing.
+  /// Resolves a group whose outcome is unknown. Either all of it or none of it must have been
+  /// applied.
   private mutating func decide(_ group: [String]) throws(EngineError) -> String? {
     recover()
     guard let without = difference(alone: try alone(log)) else { return nil }

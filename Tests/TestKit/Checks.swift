@@ -1,6 +1,6 @@
 import Testing
 
-/// Records a broken rule.
+/// Records an issue with the message `rule` unless `holds` is true.
 public func check(
   _ holds: Bool, _ rule: @autoclosure () -> String,
   sourceLocation: SourceLocation = #_sourceLocation

@@ -1,13 +1,14 @@
-/// Words that must not stand in code, each with what to write instead.
+/// A word that is banned in code, with its replacement.
 struct BannedWord: Sendable {
   let text: StaticString
   let replacement: String
-  /// Whether the rule holds for a file.
+  /// Whether the rule applies to a file.
   let applies: @Sendable (SourceFile) -> Bool
 
   private static let everywhere: @Sendable (SourceFile) -> Bool = { _ in true }
   private static let sources: @Sendable (SourceFile) -> Bool = { !$0.isTest }
-  /// What is synchronous and deterministic: all but the program itself and the tests' tools.
+  /// Matches code that must be synchronous and deterministic: everything except the executable,
+  /// tests and TestKit.
   private static let library: @Sendable (SourceFile) -> Bool = { file in
     !file.isTest && !["loupe", "TestKit"].contains(file.module)
   }
@@ -37,7 +38,7 @@ struct BannedWord: Sendable {
     BannedWord("open class", "a final class and an enum", sources),
   ]
 
-  /// Also in comments and texts.
+  /// Words that are also banned in comments and string literals.
   static let anywhere: [BannedWord] = [
     BannedWord("TODO", "do it, or open an issue", everywhere),
     BannedWord("FIXME", "mend it, or open an issue", everywhere),

@@ -1,6 +1,6 @@
-/// Replaces comments and the contents of string literals by blanks, keeping every line feed.
+/// Replaces comments and the contents of string literals with spaces, preserving newlines.
 ///
-/// Interpolations count as content: a rule that must see into them would need a parser.
+/// Interpolations are blanked too, since checking inside them would need a parser.
 enum CodeBlanker {
   static func blanked(_ bytes: [UInt8]) -> [UInt8] {
     var output = bytes
@@ -19,7 +19,8 @@ enum CodeBlanker {
     return output
   }
 
-  /// The end of the comment or string literal that begins here; the offset itself if none does.
+  /// Returns the end of the comment or string literal that starts at `offset`, or `offset` if none
+  /// does.
   private static func skipped(_ bytes: [UInt8], at offset: Int) -> Int {
     switch bytes[offset] {
     case UInt8(ascii: "/") where offset + 1 < bytes.count:
@@ -48,7 +49,7 @@ enum CodeBlanker {
     return bytes.count
   }
 
-  /// - Parameter start: of the opening quote.
+  /// - Parameter start: the offset of the opening quote.
   private static func endOfString(_ bytes: [UInt8], at start: Int, poundCount: Int) -> Int {
     let quote = UInt8(ascii: "\"")
     let isLong = start + 2 < bytes.count && bytes[start + 1] == quote && bytes[start + 2] == quote
@@ -74,7 +75,7 @@ enum CodeBlanker {
     return bytes.count
   }
 
-  /// Steps over one byte, or one literal, of an interpolation.
+  /// Skips one byte or one nested literal inside an interpolation.
   private static func stepInside(_ bytes: [UInt8], at offset: Int, depth: inout Int) -> Int {
     switch bytes[offset] {
     case UInt8(ascii: "("): depth += 1

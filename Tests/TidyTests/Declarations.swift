@@ -1,9 +1,9 @@
-/// What a scan of blanked code finds out about declarations. No parser: keywords, brackets, lines.
+/// Finds declarations in blanked code by scanning keywords, brackets and lines, without a parser.
 enum Declarations {
-  /// A function with a body, or an initialiser.
+  /// A function or initializer that has a body.
   struct Function {
     var name: String
-    /// From 1.
+    /// The one-based line number.
     var line: Int
     var lineCount: Int
   }
@@ -31,7 +31,7 @@ enum Declarations {
     return functions
   }
 
-  /// The keyword of a function that begins at an offset.
+  /// Returns the keyword of the function declaration that starts at `offset`, if any.
   private static func keyword(_ bytes: [UInt8], at offset: Int) -> String? {
     guard offset == 0 || !Words.isWordByte(bytes[offset - 1]), offset + 4 < bytes.count else {
       return nil
@@ -50,7 +50,7 @@ enum Declarations {
     }
   }
 
-  /// The end of the body that follows a signature; nil for a requirement of a protocol.
+  /// Returns the end of the body that follows a signature, or nil for a protocol requirement.
   private static func endOfBody(_ bytes: [UInt8], from start: Int) -> Int? {
     var depth = 0
     var offset = start
@@ -83,13 +83,13 @@ enum Declarations {
     return nil
   }
 
-  /// A public type or function, and whether a doc comment stands before it.
+  /// A public type or function, and whether it has a doc comment.
   struct Public {
     var kind: String
     var name: String
     var line: Int
     var isDocumented: Bool
-    /// Declaration and body stand on one line, which says what a comment would.
+    /// Whether the declaration and its body fit on one line, in which case no comment is required.
     var isOneLine: Bool
   }
 
@@ -112,7 +112,7 @@ enum Declarations {
     }
   }
 
-  /// Attributes may stand between the comment and the declaration.
+  /// Whether a doc comment precedes the declaration, skipping any attributes between them.
   private static func hasComment(_ file: SourceFile, before index: Int) -> Bool {
     var place = index - 1
     while place >= 0 {
@@ -129,8 +129,8 @@ enum Declarations {
     return text.split(separator: " ").drop { $0 != "func" }.dropFirst().first.map(String.init) ?? ""
   }
 
-  /// The names of the functions that a file's protocols require: where they are satisfied, the
-  /// requirement's comment does.
+  /// Returns the names of the functions that a file's protocols require. Their implementations need
+  /// no comment of their own.
   static func requirements(in file: SourceFile) -> [String] {
     var names: [String] = []
     var isInside = false

@@ -1,5 +1,5 @@
-/// The import rules of ARCHITECTURE.md. They follow from the folder that a module is in, so a new
-/// module or family needs no entry here.
+/// The import rules of ARCHITECTURE.md. They are derived from a module's folder, so a new module or
+/// family needs no entry here.
 enum ImportRules {
   /// The folder of each Swift module: `Base`, `Families/SQL`.
   private static let groups = Dictionary(
@@ -15,9 +15,9 @@ enum ImportRules {
     "RegularExpressions": ["CPCRE2"], "UnicodeText": ["CUTF8Proc"], "TextAnalysis": ["CStemmer"],
     "KeyValueEngine": ["CLongDouble", "CLua", "CPrefetch"], "SQLEngine": ["CPrefetch"],
     "SearchEngine": ["CPrefetch"], "TLS": ["COpenSSL"],
-    // Signal handlers count in atomics.
+    // Signal handlers use atomic counters.
     "LineEditor": system + ["CEdit", "Synchronization"],
-    // Another thread than the engines' may ask to stop a statement.
+    // A thread other than the engine thread may request that a statement stop.
     "Server": ["Synchronization"], "Sockets": system + ["CSockets", "Synchronization"],
     "loupe": system + ["CAllocator", "CFibers", "CStartup"], "TestKit": ["Foundation", "Testing"],
   ]
@@ -25,7 +25,7 @@ enum ImportRules {
   /// Whether a file may import a Swift module of the project, which is in the folder `group`.
   private static func isAllowed(_ imported: String, of group: String, in file: SourceFile) -> Bool {
     if group == "Base" { return true }
-    // A build of some families has only the libraries that those need.
+    // A build with a subset of the families includes only the libraries that they need.
     if group == "Libraries", file.module == "loupe" {
       return ["Compression", "Storage"].contains(imported)
     }
@@ -49,23 +49,23 @@ enum ImportRules {
     }
   }
 
-  /// Single files that may import more than their module.
+  /// Individual files that may import more than the rest of their module.
   private static let exceptions: [String: [String]] = [
     "Sources/Base/Core/Numbers/Math.swift": ["Glibc", "Darwin"],
     "Sources/Base/Core/Bytes/CRC32C.swift": ["CChecksum"],
-    // A thread of its own draws the line while a statement runs.
+    // A separate thread draws the progress line while a statement runs.
     "Sources/loupe/Interactive/RunningLine.swift": ["Synchronization"],
     "Sources/loupe/System/SecondThread.swift": ["Synchronization"],
-    // Its handler of signals counts in atomics.
+    // Its signal handler reads an atomic.
     "Tests/TestKit/Properties/Fuzzing.swift": ["Glibc", "Darwin", "Synchronization"],
   ]
 
-  /// Folders that may: a pseudo-terminal is made of system calls.
+  /// Folders that may import more than their module. The pseudo-terminal needs system calls.
   private static let folderExceptions: [String: [String]] = [
     "Tests/TestKit/Terminal/": ["Glibc", "Darwin"]
   ]
 
-  /// What is wrong with an import; nil if nothing is.
+  /// Returns the rule that an import violates, or nil if it is allowed.
   static func complaint(about imported: String, in file: SourceFile) -> String? {
     let group = groups[imported]
     if file.isTest {
@@ -91,7 +91,7 @@ enum ImportRules {
     }
   }
 
-  /// The modules that a file imports, with their lines from 1.
+  /// Returns the modules that a file imports, with their one-based line numbers.
   static func imports(in file: SourceFile) -> [(name: String, line: Int)] {
     file.code.enumerated().compactMap { index, line in
       guard Words.contains(line, "import") else { return nil }
@@ -99,7 +99,8 @@ enum ImportRules {
       guard let place = words.firstIndex(of: "import"), place + 1 < words.count,
         words[..<place].allSatisfy({ $0.hasPrefix("@") || $0 == "public" || $0 == "internal" })
       else { return nil }
-      // `import struct Module.Name` names the module second.
+      // In a scoped import such as `import struct Module.Name`, the module is the second word after
+      // `import`.
       let kinds: Set<String> = ["struct", "class", "enum", "protocol", "func", "var", "typealias"]
       let isScoped = kinds.contains(words[place + 1]) && place + 2 < words.count
       return (words[place + (isScoped ? 2 : 1)], index + 1)

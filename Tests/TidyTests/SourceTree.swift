@@ -1,15 +1,15 @@
 import Foundation
 
-/// All text files of the repository that rules apply to, read once.
+/// The repository's text files to which the rules apply, read once.
 struct SourceTree: Sendable {
   static let shared = SourceTree()
 
   let root: String
-  /// Swift files under `Sources` and `Tests`, by path.
+  /// Swift files under `Sources` and `Tests`, sorted by path.
   let swiftFiles: [SourceFile]
-  /// Every other text file that people write: documents, scripts, the manifest.
+  /// All other text files that are not generated: documents, scripts and the manifest.
   let otherFiles: [SourceFile]
-  /// Golden scripts, by path from the root.
+  /// The paths of the golden scripts, relative to the repository root.
   let goldenPaths: [String]
 
   private init() {
@@ -47,15 +47,14 @@ struct SourceTree: Sendable {
   }
 }
 
-/// A file cut into lines, once as written and once with comments and texts blanked out.
+/// A file split into lines, both as written and with comments and string literals blanked.
 struct SourceFile: Sendable {
-  /// From the root: `Sources/Base/Core/Families/Family.swift`.
+  /// The path relative to the repository root, such as `Sources/Base/Core/Families/Family.swift`.
   let path: String
   let lines: [ArraySlice<UInt8>]
-  /// Line by line what the compiler reads as code: comments and the contents of string literals are
-  /// blanks.
+  /// The file's lines, with comments and the contents of string literals replaced by spaces.
   let code: [ArraySlice<UInt8>]
-  /// The whole of the blanked text.
+  /// The blanked text as one buffer.
   let codeBytes: [UInt8]
 
   init(path: String, bytes: [UInt8]) {
@@ -68,7 +67,7 @@ struct SourceFile: Sendable {
   /// The folders between `Sources` or `Tests` and the target: `Base`, `Families/SQL`.
   var group: String { folders.prefix(groupDepth).joined(separator: "/") }
 
-  /// The target: `Core`, `CoreTests`.
+  /// The target's name, such as `Core` or `CoreTests`.
   var module: String { folders.dropFirst(groupDepth).first ?? "" }
 
   /// TestKit follows the rules for sources.

@@ -6,14 +6,15 @@ import Testing
   private static let functionLineCountMax = 60
   private static let columnsMax = 100
 
-  /// These files name what they forbid.
+  /// Whether the file defines these rules, and therefore mentions the words that they ban.
   private static func namesRules(_ file: SourceFile) -> Bool {
     file.path.hasPrefix("Tests/TidyTests/")
   }
 
   private let tree = SourceTree.shared
 
-  /// A row of a table in a comment can't be broken, and data in tests reads better whole.
+  /// Whether a line may exceed the length limit. Table rows in comments cannot be wrapped, and test
+  /// data is clearer unwrapped.
   private static func mayBeLong(_ file: SourceFile, _ index: Int) -> Bool {
     let text = file.text(index).drop { $0 == " " }
     return text.hasPrefix("/// |")
@@ -67,7 +68,7 @@ import Testing
     #expect(ImportRules.complaint(about: imported, in: file) != nil)
   }
 
-  /// The same words with another meaning.
+  /// Uses of a family's name with an unrelated meaning.
   private static let homonyms = [
     "KeyBinding.swift": "search", "StringLibrary+Patterns.swift": "search",
     "MetaCommands+Export.swift": "sql", "ObjectModel.swift": "kv",
@@ -139,7 +140,7 @@ import Testing
     for file in tree.swiftFiles where !file.isTest {
       let all = Declarations.publicDeclarations(in: file)
       for declaration in all where !declaration.isDocumented {
-        // One comment serves all overloads of a name in a file.
+        // One comment covers all overloads of a name in a file.
         let isOverload = all.contains {
           $0.isDocumented && $0.name == declaration.name && $0.kind == declaration.kind
         }
@@ -188,7 +189,8 @@ import Testing
     if !holds { Issue.record(Comment(rawValue: "\(file.path):\(line): \(message)")) }
   }
 
-  /// An exclamation mark directly behind a name or a closing bracket, and not before `=`.
+  /// Detects a force unwrap: a `!` directly after a name or closing bracket, and not followed by
+  /// `=`.
   private static func unwraps(_ line: ArraySlice<UInt8>) -> Bool {
     guard var place = line.firstIndex(of: UInt8(ascii: "!")) else { return false }
     while place < line.endIndex {

@@ -1,7 +1,7 @@
-/// Searches in lines of bytes: a text from the standard library would cost more than all rules
+/// Word searches on byte slices. Converting lines to `String` would cost more than all the rules
 /// together.
 enum Words {
-  /// Whether a text stands in a line, as a word of its own where it begins or ends with a letter.
+  /// Whether a line contains `text`. An end of `text` that is a letter must be at a word boundary.
   static func contains(_ line: ArraySlice<UInt8>, _ text: StaticString) -> Bool {
     text.withUTF8Buffer { word in
       guard word.count <= line.count else { return false }
@@ -34,7 +34,7 @@ enum Words {
     }
   }
 
-  /// The words of a line of code, operators left out.
+  /// Returns the words of a line of code, without operators.
   static func words(of line: ArraySlice<UInt8>) -> [String] {
     line.split { !isWordByte($0) && $0 != UInt8(ascii: "@") }
       .map { String(decoding: $0, as: UTF8.self) }

@@ -4,7 +4,7 @@ import Testing
 
 @testable import loupe
 
-/// What may stand on the command line, and what is said of the rest.
+/// Command-line parsing and its error messages.
 @Suite struct ArgumentsTests {
   static let accepted: [(words: String, change: @Sendable (inout Arguments) -> Void)] = [
     ("", { _ in }),

@@ -2,7 +2,7 @@ import BundledLessons
 import Foundation
 import Testing
 
-/// The program carries its lessons, so a copy of it needs no other file.
+/// Lessons are embedded in the executable, so a copy of it needs no other files.
 @Suite struct BundledLessonTests {
   @Test func `every file of the course is bundled unchanged`() throws {
     let folder = DocsPage.root.appending(path: BundledLessons.folder).path
@@ -23,8 +23,8 @@ import Testing
 
   @Test func `a copied program plays a lesson that reads a data file`() throws {
     let home = try ScratchHome(["Tutorials/notes.txt": "an unrelated folder"])
-    // A file that is open for writing cannot be run. If this process wrote the copy, a program that
-    // another test starts at that moment would inherit the open file.
+    // A file that is open for writing cannot be executed. If this process wrote the copy, a program
+    // that another test starts at the same time would inherit the open file.
     let copying = try home.run(shell: "cp '\(ProgramTests.program.path)' copy")
     try #require(copying.status == 0, "\(copying.output)")
     let list = try home.run(shell: "./copy learn").output

@@ -2,7 +2,7 @@ import Foundation
 import TestKit
 import Testing
 
-/// The cluster lab as other programs see it: a process of its own, which is told everything.
+/// Tests the cluster lab as a separate process, as other programs use it.
 @Suite struct ClusterProgramTests {
   private func run(_ arguments: [String], input: String = "") throws -> String {
     let process = Process()
@@ -19,7 +19,7 @@ import Testing
     return String(decoding: text, as: UTF8.self)
   }
 
-  /// Hashes are seeded anew in each process: an order that one of them gives would show.
+  /// Hashing is seeded per process, so this detects any dependence on hash order.
   @Test(arguments: ["raft", "quorum", "semi"])
   func `the same schedule gives the same trace in two processes`(name: String) throws {
     let path = "\(NSTemporaryDirectory())/loupe-schedule-\(UInt64.random(in: 0 ... .max))"

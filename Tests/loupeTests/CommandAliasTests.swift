@@ -6,9 +6,9 @@ import Workbench
 @testable import Shell
 @testable import loupe
 
-/// Commands of other shells get the equivalent of the current family as a hint.
+/// A command from another shell gets a hint with its equivalent in the current family.
 @Suite struct CommandAliasTests {
-  /// The line to type, for what does not work in a family.
+  /// Commands that fail in a family, each with the expected hint.
   static let aliases: [(family: String, typed: String, due: String)] = [
     ("sql", "SHOW  tables;", "In Loupe, use `\\dt`"), ("kv", ".tables", "In Loupe, use `KEYS *`"),
     ("sql", "use Shop", "In Loupe, use `SET search_path TO Shop;`"),

@@ -1,12 +1,12 @@
 import Foundation
 import Testing
 
-/// `\compare`: what each side shows, and what the checker says about it.
+/// Tests `\compare`: the output of each side and the checker's verdict on it.
 @Suite struct CompareTests {
   struct Case: Sendable, CustomTestStringConvertible {
     var testDescription: String
     var family: String
-    /// Lines separated by ` / `.
+    /// The script's lines, separated by ` / `.
     var script: String
     /// For each side: the anomaly, `yes` or `not checked`.
     var verdicts: [String]

@@ -2,7 +2,7 @@ import Foundation
 import TestKit
 import Testing
 
-/// What a person gets when a fault ends the process.
+/// The report that a user gets when the process crashes.
 @Suite struct CrashReportTests {
   private static let endless =
     "sql SELECT count(*) FROM generate_series(1, 9000000) a, generate_series(1, 9000) b WHERE a < b"

@@ -7,7 +7,7 @@ import Testing
   struct Case: Sendable, CustomTestStringConvertible {
     var arguments: [String]
     var status: Int32
-    /// A part of the output.
+    /// A substring of the expected output.
     var output: String
 
     init(_ arguments: [String], status: Int32 = 0, _ output: String) {

@@ -2,7 +2,7 @@ import Foundation
 import TestKit
 import Testing
 
-/// The first minutes of a person who has read nothing, at a terminal of 80 by 24.
+/// A new user's first session in an 80-by-24 terminal, without reading any documentation.
 @Suite struct FirstMinutesTests {
   typealias Key = (text: String, shown: String)
 

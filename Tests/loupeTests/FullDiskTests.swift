@@ -3,7 +3,7 @@ import Testing
 /// A write whose log record does not fit on the disk is not acknowledged, however the client is
 /// connected. `Tests/Failover/full_disk_checks.py` covers all families and clusters.
 @Suite struct FullDiskTests {
-  /// kv buffers its log, so `SET` itself does not notice the error. The file size limit is 8 kB.
+  /// kv buffers its log, so `SET` itself does not see the error. The file size limit is 8 kB.
   private static let prelude = """
     VALUE=$(head -c 20000 /dev/zero | tr '\\0' x)
     export VALUE

@@ -3,7 +3,8 @@ import Testing
 
 /// `loupe histories` with files as Jepsen, Knossos and Elle write them.
 @Suite struct JepsenHistoryTests {
-  /// Events from `process type function value`, separated by ` / `.
+  /// Builds an EDN history from events written as `process type function value` and separated by `
+  /// / `.
   static func edn(_ events: String) -> String {
     events.components(separatedBy: " / ").map { event in
       let parts = event.split(separator: " ", maxSplits: 3)

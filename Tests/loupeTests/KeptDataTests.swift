@@ -1,6 +1,6 @@
 import Testing
 
-/// Commands of the workbench lose no data, and say where writes are not kept.
+/// Workbench commands lose no data, and warn when writes are not persisted.
 @Suite struct KeptDataTests {
   /// An import that fails, and the statements whose results it must not change.
   struct FailedImport: Sendable, CustomTestStringConvertible {

@@ -10,7 +10,7 @@ import Testing
     try kill(try #require(Workload.all.first { $0.family == name }), as: name, count: 2)
   }
 
-  /// stream has a test of its own, because this workload writes to several brokers at once.
+  /// stream has a separate test, because this workload writes to several brokers at once.
   @Test(arguments: Workload.names.filter { $0 != "stream" })
   func `a replicated cluster keeps acknowledged writes through a kill`(name: String) throws {
     var workload = try #require(Workload.all.first { $0.family == name })
@@ -59,7 +59,7 @@ import Testing
 }
 
 extension Workload {
-  /// Each question reads one key, so that its result does not depend on the shard map.
+  /// Each query reads one key, so that its result does not depend on the shard map.
   fileprivate static let sharded = [
     Workload(
       family: "kv", questions: ["DBSIZE"] + (0..<40).map { "GET c\($0)" }, chance: { _ in "PING" },

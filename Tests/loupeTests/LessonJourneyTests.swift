@@ -2,9 +2,9 @@ import Foundation
 import TestKit
 import Testing
 
-/// A lesson as a person plays it.
+/// Plays a lesson end to end in a terminal.
 @Suite struct LessonJourneyTests {
-  /// What is typed, and what is to be seen then.
+  /// Keystrokes, each with text that must then be on the screen.
   static let keys: [(text: String, shown: String)] = [
     ("", "Enter continues to 1. A statement and its result"), ("\r", "Enter runs 2 statements"),
     ("\r", "\"hello\""), ("SET name tom\r", "hint solution reset back steps skip quit"),

@@ -4,7 +4,7 @@ import Testing
 
 /// The views of a single engine work for each node of a cluster.
 @Suite struct NodeViewTests {
-  /// n2 has missed the second key.
+  /// A cluster in which n2 has missed the second key.
   private static let lagging = [
     "\\topology kv replicas", "SET old 1", "\\advance 1s", "\\partition n2 | n1 n3", "SET new 2",
   ]

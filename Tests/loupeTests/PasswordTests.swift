@@ -2,7 +2,7 @@ import Foundation
 import TestKit
 import Testing
 
-/// Passwords reach no recording, history or session file.
+/// Passwords never appear in a recording, the history or a session file.
 @Suite struct PasswordTests {
   private static let secret = [
     "sql CREATE ROLE ann LOGIN PASSWORD 'Sesame';",

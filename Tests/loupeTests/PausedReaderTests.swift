@@ -1,6 +1,7 @@
 import Testing
 
-/// Clients of doc, cypher and search work while another client of their family is paused.
+/// Clients of doc, cypher and search make progress while another client of the same family is
+/// paused.
 @Suite struct PausedReaderTests {
   /// `start STATEMENT` returns once the statement is paused. `stop` disconnects its client.
   private static let prelude = #"""

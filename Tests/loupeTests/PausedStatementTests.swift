@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-/// One client runs an endless statement while others work. No case depends on a clock: a server
-/// that does not pause the statement runs into its `--timeout`.
+/// One client runs an endless statement while others make progress. No case depends on timing: a
+/// server that does not pause the statement hits its `--timeout`.
 @Suite struct PausedStatementTests {
   /// `endless URL STATEMENT` starts a statement in the background, and returns once it is paused.
   private static let prelude = #"""

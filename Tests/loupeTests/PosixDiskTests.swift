@@ -5,7 +5,8 @@ import Testing
 
 @testable import loupe
 
-/// The real disk against the one in memory, whose promises it makes as far as a process can.
+/// Compares the real disk with the in-memory one, whose guarantees it matches as far as a process
+/// can.
 @Suite struct PosixDiskTests {
   enum Operation {
     case append(String, Int)
@@ -33,7 +34,8 @@ import Testing
     }
   }
 
-  /// Renames, removals and new files are made durable at once: what a crash does to them differs.
+  /// Applies an operation. Directory changes are synced immediately, because the two disks treat
+  /// unsynced ones differently in a crash.
   static func perform(_ operation: Operation, on disk: any Disk, saved: inout DiskImage?) throws {
     switch operation {
     case .append(let name, let count):
@@ -123,7 +125,8 @@ import Testing
     check(Self.failure { _ = try file.sizeBytes } == .refused, "open files are invalid")
   }
 
-  /// What a process that was killed in the middle of going back leaves, and a copy of it.
+  /// Recreates the files left by a process killed in the middle of a restore, and an incomplete
+  /// copy of them.
   @Test func `going back to an image is finished or dropped by whoever opens next`() throws {
     let old = DiskImage(files: ["a": BlockedBytes([1]), "b": BlockedBytes([2, 2]), "c": .init()])
     let image = DiskImage(files: ["a": BlockedBytes([3, 3, 3]), "d": BlockedBytes([4])])

@@ -2,7 +2,7 @@ import Foundation
 import TestKit
 import Testing
 
-/// The program as a shell starts it: what it prints, and how it ends.
+/// Runs the executable from a shell, and checks its output and exit status.
 @Suite struct ProgramTests {
   struct Case: Sendable, CustomTestStringConvertible {
     var arguments: [String]
@@ -14,7 +14,7 @@ import Testing
     var testDescription: String { arguments.joined(separator: " ") }
   }
 
-  /// What scripts for psql are made of.
+  /// A script that uses common psql meta-commands.
   private static let psqlWords = #"""
     SELECT 3 AS c \gset
     \if :{?c}
@@ -33,7 +33,7 @@ import Testing
     """#
 
   static let cases = [
-    // A scan of so many pages has the second thread, if the machine has a second core.
+    // A scan of this many pages uses the second thread, if the machine has a second core.
     Case(
       arguments: [
         "-c", "sql CREATE TABLE t AS SELECT i, i % 7 AS j FROM generate_series(1, 140000) AS i",
@@ -66,7 +66,7 @@ import Testing
     Case(
       arguments: ["--keep-going", "-f", "-"], input: "nonsense\nSET a 1\n", status: 1,
       output: "OK\n", errors: "stdin:1: "),
-    // The first timer of a process is as good as any.
+    // The first timer in a process must work like any later one.
     Case(
       arguments: [
         "--family", "doc", "-c", "db.a.insertOne({_id: 1})", "-c",
@@ -131,8 +131,8 @@ import Testing
     #expect(errors.contains(example.errors) || example.errors.isEmpty, "errors: \(errors)")
   }
 
-  /// Lines for a shell, in which `$LOUPE` is the program and `$FOLDER` one that does not exist yet,
-  /// and the status with which each ends.
+  /// Shell commands, each with its expected exit status. `$LOUPE` is the program, and `$FOLDER` is
+  /// a folder that does not exist yet.
   static let shellLines: [(line: String, status: Int32)] = [
     ("$LOUPE -c 'kv PING' > /dev/full", 3),
     ("$LOUPE --help > /dev/full", 3),
@@ -144,7 +144,8 @@ import Testing
       "ulimit -f 100; head -c 900000 /dev/zero | tr '\\0' x | sed 's/^/SET k /' "
         + "| $LOUPE $FOLDER --family kv", 1
     ),
-    // A script of any length runs in flat memory: 300 MB of statements where 300 MB are allowed.
+    // A script of any length runs in constant memory: here, 300 MB of statements under a 300 MB
+    // limit.
     (
       "yes \"SET a $(head -c 100000 /dev/zero | tr '\\0' x)\" | head -3000 "
         + "| (ulimit -v 300000; $LOUPE --family kv)", 0
@@ -202,7 +203,7 @@ import Testing
     )
   }
 
-  /// Beside the test's own bundle.
+  /// The executable, which is in the same directory as the test bundle.
   static var program: URL {
     URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent().appending(path: "loupe")
   }

@@ -2,9 +2,9 @@ import Foundation
 import TestKit
 import Testing
 
-/// Answers as a person at the prompt sees them.
+/// End-to-end tests of results as shown at the interactive prompt.
 @Suite struct PromptJourneyTests {
-  /// What is typed, and what is to be seen then.
+  /// Keystrokes, each with text that must then be on the screen.
   static let keys: [(text: String, shown: String)] = [
     ("", "\\help for help"),
     ("sql SELECT i FROM generate_series(1, 100) i;\r", "85 of 100 rows not shown"),

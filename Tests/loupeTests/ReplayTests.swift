@@ -10,7 +10,7 @@ import TestKit
 import Testing
 import WideColumnFamily
 
-/// Time travel over the real families.
+/// Tests undo replay on the real engines.
 @Suite struct ReplayTests {
   static let families = [
     keyValueFamily, wideColumnFamily, sqlFamily, documentFamily, graphFamily, searchFamily,

@@ -2,9 +2,10 @@ import Foundation
 import TestKit
 import Testing
 
-/// A data folder keeps its clusters.
+/// Clusters are persisted in the data folder.
 @Suite struct SavedClusterTests {
-  /// Runs of the program on one folder: their lines, separated by `; `, and the end of the output.
+  /// A sequence of program runs on one folder. Each has its lines, separated by `; `, and the
+  /// expected end of its output.
   struct Story: Sendable, CustomTestStringConvertible {
     var testDescription: String
     var runs: [(lines: String, ending: String)]

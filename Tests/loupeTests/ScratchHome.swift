@@ -2,7 +2,7 @@ import Foundation
 import TestKit
 import Testing
 
-/// An empty folder in which the program runs, with that folder as its home.
+/// An empty temporary folder that serves as the program's working directory and home.
 final class ScratchHome {
   let url = FileManager.default.temporaryDirectory.appending(path: "loupe-\(UUID())")
 
@@ -51,7 +51,7 @@ final class ScratchHome {
     return (process.terminationStatus, String(decoding: output, as: UTF8.self))
   }
 
-  /// Runs lines one by one, also after one has failed.
+  /// Runs lines one by one, continuing after a failure.
   @discardableResult
   func run(lines: [String], _ options: [String] = []) throws -> String {
     try run(options + ["--keep-going"] + lines.flatMap { ["-c", $0] }).output
@@ -70,7 +70,7 @@ final class ScratchHome {
 }
 
 extension PseudoTerminal {
-  /// Types a text, and waits until the screen shows another one.
+  /// Types `text`, and waits until the screen shows `shown`.
   func type(_ text: String, until shown: String) throws {
     send(text)
     let isThere = wait { $0.text.contains { $0.contains(shown) } }

@@ -5,7 +5,8 @@ import Testing
 @Suite struct ServedClusterTests {
   struct Case: Sendable, CustomTestStringConvertible {
     var rule: String
-    /// For `bash`, under `loupe serve` with a kv cluster, after ``ServedClusterTests/prelude``.
+    /// A `bash` script that runs after ``ServedClusterTests/prelude``, under `loupe serve` with a
+    /// kv cluster.
     var script: String
     var output: String
 

@@ -1,11 +1,12 @@
 import Foundation
 import Testing
 
-/// Both doors over real sockets: `loupe serve` runs a shell, in which another loupe connects.
+/// Tests server and client over real sockets: `loupe serve` runs a shell script, in which a second
+/// loupe connects.
 @Suite struct ServingProgramTests {
   struct Case: Sendable, CustomTestStringConvertible {
     var rule: String
-    /// For `sh`, with the variables that `loupe serve` sets.
+    /// An `sh` script that can use the variables that `loupe serve` sets.
     var script: String
     var output: String
 

@@ -1,7 +1,7 @@
 import EngineAPI
 import TestKit
 
-/// What the queue family is driven with.
+/// The queue family's workload.
 extension Workload {
   static let broker = Workload(
     family: "queue",
@@ -39,7 +39,8 @@ extension Workload {
         ])
     })
 
-  /// Consumers, transactions, time, and what no restart brings back.
+  /// Generates a statement that exercises consumers, transactions, time or state that does not
+  /// survive a restart.
   @Sendable private static func brokerSituation(_ random: inout SeededRandom) -> String {
     let (number, queue) = (random.below(1000), Gen.oneOf(&random, ["a", "b", "p", "t"]))
     let tag = 1 + random.below(5)

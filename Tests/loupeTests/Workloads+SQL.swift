@@ -2,7 +2,7 @@ import EngineAPI
 import TestKit
 
 extension Workload {
-  /// Indexes over expressions and parts of a table, beside vacuum, statistics and definitions.
+  /// A workload with expression and partial indexes, VACUUM, statistics and DDL.
   static let relational = Workload(
     family: "sql",
     setup: [
@@ -44,8 +44,8 @@ extension Workload {
     },
     statement: plain)
 
-  /// What brings sessions into each other's way: blocks at every level, savepoints, locks. Keys are
-  /// few, so that they meet.
+  /// Generates a statement that makes sessions conflict: transactions at each isolation level,
+  /// savepoints and locks. Few keys are used, so that they collide.
   private static func transactional(_ random: inout SeededRandom) -> String {
     let (key, value) = (random.below(12), random.below(1000))
     let level = Gen.oneOf(
@@ -63,7 +63,7 @@ extension Workload {
         "SELECT v FROM t WHERE k < \(key) FOR SHARE;", "INSERT INTO f VALUES (\(key), \(value));",
         "SELECT pg_advisory_xact_lock(\(key % 3));",
         value % 4 == 0 ? "LOCK TABLE f;" : "LOCK TABLE b IN SHARE MODE;",
-        // What fails, and takes its transaction with it.
+        // Statements that fail and abort their transaction.
         Gen.oneOf(
           &random,
           [
@@ -74,7 +74,7 @@ extension Workload {
       ])
   }
 
-  /// Statements that are whole by themselves: whoever is killed behind one has it, or has not.
+  /// Generates a self-contained statement, which a kill leaves either fully applied or not at all.
   @Sendable private static func plain(_ random: inout SeededRandom) -> String {
     let (key, other, value) = (random.below(40), random.below(40), random.below(1000))
     let upsert = "ON CONFLICT (k) DO UPDATE SET v = excluded.v, w = excluded.w"

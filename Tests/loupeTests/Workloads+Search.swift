@@ -9,7 +9,7 @@ extension Workload {
         + "\"english\"}}}}",
       "PUT /books/_doc/0?refresh=true {\"title\": \"The first of all\", \"n\": 0}",
     ],
-    // What no search sees yet, opening makes found.
+    // Refresh first, because reopening makes unrefreshed documents searchable.
     questions: [
       "POST /_refresh",
       "GET /books/_search?size=100 {\"sort\": \"_doc\", \"version\": true, "

@@ -2,8 +2,8 @@ import EngineAPI
 import TestKit
 
 extension Workload {
-  /// Partitions that grow, are compacted and cut off at the front; batches of producers with
-  /// numbers of their own, and their transactions.
+  /// A workload whose partitions grow, are compacted and are trimmed at the front, with batches
+  /// from idempotent and transactional producers.
   static let stream = Workload(
     family: "stream",
     setup: [
@@ -14,8 +14,8 @@ extension Workload {
         + "LATEST_BY_OFFSET(v) AS v FROM s "
         + "WINDOW TUMBLING (SIZE 2 SECONDS) GROUP BY k;",
     ],
-    // With numbers, the last batch of each producer outlives compaction: a killed process has had
-    // more producers than one that was not.
+    // With idempotence, each producer's last batch survives compaction. A killed process has had
+    // more producers than the reference, so the logs would differ.
     preamble: ["set enable.idempotence=false"],
     questions: ["topic list", "group offsets g0", "group offsets g1"]
       + ["t0/0", "t0/1", "c0/0", "x0/0", "x1/0"].flatMap { partition in
@@ -66,7 +66,8 @@ extension Workload {
         ])
     })
 
-  /// Consumers that come and go, transactions, records that wait.
+  /// Statement groups that exercise consumers joining and leaving, transactions and buffered
+  /// records.
   private static func streamSituations(_ number: Int, _ group: Int) -> [[String]] {
     [
       [

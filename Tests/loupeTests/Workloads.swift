@@ -2,7 +2,7 @@ import EngineAPI
 import Foundation
 import TestKit
 
-/// What each family is driven with by the tests of replays and kills.
+/// Each family's workload for the replay and kill tests.
 extension Workload {
   static let all: [Workload] = [
     keyValue, wideColumn, relational, document, graph, search, stream, broker,
@@ -55,8 +55,9 @@ extension Workload {
         ])
     })
 
-  /// Sessions that wait, listen or have a transaction open, memory that is used up, tables that
-  /// grow. Bounds of memory are near what the keys take: each byte of it counts.
+  /// Generates a statement that exercises blocking, subscriptions, open transactions, memory limits
+  /// or table growth. The memory limits are close to the size of the keys, so every byte of
+  /// accounting matters.
   private static func keyValueSituation(_ random: inout SeededRandom) -> String {
     let (key, count) = (random.below(3), 1 + random.below(40))
     let groups: [[String]] = [

@@ -12,10 +12,11 @@ import StreamFamily
 import WideColumnFamily
 import Workbench
 
-/// A console over the real families, with files in memory.
+/// A console over the real engines, with in-memory files.
 ///
-/// Besides statements it takes `file NAME TEXT`, which makes a file (`\n`, `\r`, `\t`, `\xE4` are
-/// what they say), `utf16 NAME TEXT`, which makes one in UTF-16 without a mark, and `show NAME`.
+/// It accepts three commands in addition to statements. `file NAME TEXT` creates a file, decoding
+/// the escapes `\n`, `\r`, `\t` and `\xE4`. `utf16 NAME TEXT` creates one in UTF-16 without a byte
+/// order mark. `show NAME` prints a file.
 final class ImportStage {
   let output = TextBuffer()
   let errors = TextBuffer()
@@ -37,7 +38,7 @@ final class ImportStage {
       files: files)
   }
 
-  /// One reply as text, without its line feed.
+  /// Runs a command and returns its output without the trailing newline.
   func reply(_ command: String) -> String {
     let words = command.split(separator: " ", maxSplits: 2, omittingEmptySubsequences: false)
     switch words.first {
@@ -80,10 +81,10 @@ final class ImportStage {
   }
 }
 
-/// Files by name; what is written can be read.
+/// In-memory files by name. Written files can be read back.
 final class MemoryFiles: FileStore {
   var contents: [String: [UInt8]] = [:]
-  /// Called for each piece that is read.
+  /// Called before each chunk is read.
   var willRead: () -> Void = {}
 
   func open(_ path: String) throws(EngineError) -> any InputSource {
@@ -99,7 +100,7 @@ final class MemoryFiles: FileStore {
     contents.keys.sorted().filter { $0.hasPrefix(prefix) }
   }
 
-  /// There when it is finished.
+  /// An output file that becomes visible when it is finished.
   private final class WrittenFile: TextOutput {
     private let path: String
     private let files: MemoryFiles

@@ -1,7 +1,8 @@
 import EngineAPI
 import Testing
 
-/// What is too large for the journal is taken back all the same; what is stopped leaves nothing.
+/// An import too large for the undo journal can still be undone, and an interrupted import has no
+/// effect.
 @Suite struct LargeImportTests {
   private static func file(rowCount: Int) -> [UInt8] {
     var bytes = Array("id,text\n".utf8)
@@ -46,7 +47,7 @@ import Testing
     _ = stage.reply("\\import before.csv")
     let nothing = stage.reply(question)
     let before = stage.reply(earlier)
-    // While the rows are read for the second time.
+    // Interrupt the second pass over the rows.
     var readCount = 0
     stage.files.willRead = {
       readCount += 1

@@ -4,7 +4,7 @@ import Testing
 
 @testable import ImportExport
 
-/// No file crashes the readers, and what was seen in a file is what comes out of it.
+/// No file crashes the readers, and reading a file agrees with its inferred schema.
 @Suite struct ReaderFuzzTests {
   private static let samples = [
     "id;name;price\r\n1;\"a;b\";1.234,5\r\n2;x;0,5\r\n",
@@ -15,7 +15,7 @@ import Testing
     "d;n\n01/02/2024;1 234,5\n31.12.2024;-1'000\n1 Jan 2024;.5\n", "a,b\nt,yes\nf,no\n,\n",
   ]
 
-  /// Bytes that mean something to some reader.
+  /// Bytes that are significant in at least one file format.
   private static let marks = Array("\"\",;|\t\n\r\\{}[]:0123456789.,-+eE /'tfTN\u{0}\u{FF}é".utf8)
 
   @Test func `any bytes are a table, or refused, and never both`() {
@@ -38,7 +38,7 @@ import Testing
     }
   }
 
-  /// Types come from every cell, so every cell has its column's type.
+  /// Types are inferred from all cells, so every cell must parse as its column's type.
   private static func complaint(about bytes: [UInt8]) -> String? {
     guard let file = try? table(bytes, "a.dat") else { return nil }
     do {

@@ -4,7 +4,7 @@ import Testing
 
 @testable import ImportExport
 
-/// A cell holds a value unchanged, or the value is written as text, or the export fails.
+/// A value is stored in a cell unchanged, or written as text, or the export fails.
 struct WorkbookCellTests {
   private static func xml(_ bytes: [UInt8], _ kind: CellKind, isExact: Bool = false) throws
     -> String

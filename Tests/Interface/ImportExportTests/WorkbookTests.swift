@@ -3,7 +3,7 @@ import Testing
 
 @testable import ImportExport
 
-/// Workbooks as Excel writes them, made of their parts.
+/// Excel workbooks, assembled from their XML parts.
 @Suite struct WorkbookTests {
   static let parts: [(String, String)] = [
     (
@@ -136,7 +136,7 @@ import Testing
     #expect(throws: EngineError.self) { try ReaderFuzzTests.table(zip(parts), "a.xlsx") }
   }
 
-  /// A ZIP file whose entries are stored as they are.
+  /// Builds a ZIP archive with uncompressed entries.
   private func zip(_ parts: [(String, String)]) -> [UInt8] {
     var bytes: [UInt8] = []
     var directory: [UInt8] = []

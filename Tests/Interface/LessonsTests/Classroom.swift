@@ -12,7 +12,8 @@ import WideColumnFamily
 
 @testable import Lessons
 
-/// What tests play lessons in: all families, and files in memory over those of the repository.
+/// The environment for playing lessons in tests: all engines, and in-memory files overlaid on the
+/// repository.
 final class Classroom: FileStore {
   static let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
     .deletingLastPathComponent().deletingLastPathComponent().path

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Lessons
 
-/// Lists, topic search, a teacher's folder, saved progress and Markdown.
+/// Tests of lesson lists, topic search, a teacher's folder, saved progress and Markdown.
 @Suite struct CourseTests {
   private let classroom = Classroom()
   private let output = TextBuffer()

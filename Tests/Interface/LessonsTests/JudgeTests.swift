@@ -4,7 +4,7 @@ import Testing
 
 @testable import Lessons
 
-/// Each kind of exercise, answered in the player as a learner would.
+/// Submits attempts at each kind of exercise through the player, as a learner would.
 @Suite struct JudgeTests {
   private static let head = """
     ---

@@ -8,14 +8,14 @@ import Workbench
 @testable import Lessons
 @testable import Shell
 
-/// What pages lead to is there.
+/// Every link target in the guide, lessons, glossary and help exists.
 @Suite struct LinkTests {
   private static let lessons = Set(TutorialTests.course.lessons.map(\.name))
 
   private static let names = Set(
     TutorialTests.course.lessons.compactMap { $0.path.split(separator: "/").last.map(String.init) })
 
-  /// A workbench to ask.
+  /// Returns a sandbox in which to resolve links.
   private static func stage() -> LessonSandbox {
     var lesson = Lesson(path: "")
     lesson.families = ["kv"]
@@ -59,7 +59,7 @@ import Workbench
       for way in intention.ways {
         #expect(answer.lines.contains { $0.contains(way.family) }, "\(intention.name)")
       }
-      // Statements and results are wrapped, never cut, and a tab separates no cells.
+      // Statements and results are wrapped, never truncated, and cells are not separated by tabs.
       let text = answer.lines.dropFirst().joined().filter { $0 != " " }
       #expect(!text.contains("\\t") && !text.contains("…"), "\(answer.lines)")
       for way in intention.ways { #expect(text.contains(way.statement.filter { $0 != " " })) }
@@ -148,7 +148,7 @@ import Workbench
   }
 }
 
-/// The same world in every family.
+/// Tests that the sample data sets load in every engine.
 @Suite struct SampleTests {
   @Test(
     arguments: ["sql", "kv", "cql", "doc", "cypher", "search", "stream", "queue"],

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Lessons
 
-/// What is read in a lesson's file, and what is said of mistakes.
+/// Lesson file parsing and its error messages.
 @Suite struct ParserTests {
   static let matter = """
     ---
@@ -14,7 +14,8 @@ import Testing
 
     """
 
-  /// What stands behind front matter, and what is said of it. It begins at line 7.
+  /// Invalid lesson bodies, each with its expected error. A body follows the front matter and
+  /// starts at line 7.
   static let mistakes: [(text: String, said: String)] = [
     ("## 2. Second\n", "7: expected the heading '## 1. TITLE' or '## Recap'"),
     ("```console\nOK\n```\n", "8: expected a prompt, such as 'kv> '"),
@@ -54,7 +55,7 @@ import Testing
     }
   }
 
-  /// Lines of pages, what was answered, and whether that is as expected.
+  /// Each case has the expected lines, the actual output, and whether they match.
   static let answers: [(page: String, answer: String, isAsExpected: Bool)] = [
     ("a|b", "a|b", true), ("a|b", "a", false), ("a", "a|b", false), ("", "", true),
     ("...", "a|b", true), ("a|...|d", "a|b|c|d", true), ("a|...|d", "a|d", true),

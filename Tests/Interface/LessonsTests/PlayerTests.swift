@@ -4,7 +4,7 @@ import Testing
 
 @testable import Lessons
 
-/// A small lesson, tested, played, and played with mistakes.
+/// Tests and plays a small lesson, with correct and incorrect input.
 @Suite struct PlayerTests {
   static let text = """
     ---
@@ -67,7 +67,8 @@ import Testing
       folder: "lessons", progressPath: "progress")
   }
 
-  /// What is typed, and what must be on the page then. `quit` ends the run, and the next begins.
+  /// Typed inputs, each with text that must then be shown. `quit` ends a run, and the next input
+  /// starts a new one.
   static let inputs: [(text: String, shown: String)] = [
     ("", "A counter is a text."), ("", "a) 42\nb) 411"), ("z", "There is no such choice."),
     ("B)", "Not quite. That is what APPEND does."),
@@ -101,7 +102,7 @@ import Testing
     #expect(classroom.written["progress"]?.text == "counting 2 0 1 2 v2 p1 r1 done\n")
   }
 
-  /// A change of the lesson, and what its test says then.
+  /// Edits to the lesson, each with the expected test report.
   static let changes: [(old: String, new: String, said: String)] = [
     ("", "", "1 lesson, 2 steps, 5 statements, 0 mismatches"),
     (

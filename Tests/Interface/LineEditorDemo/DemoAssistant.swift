@@ -1,7 +1,7 @@
 import EngineAPI
 import LineEditor
 
-/// A language of statements that end in a semicolon, with three keywords.
+/// A line assistant for a toy language with three keywords and semicolon-terminated statements.
 final class DemoAssistant: LineAssistant {
   private static let words: [CompletionList.Candidate] = [
     .init("select", summary: "reads rows"), .init("sentence", summary: "is a word"),

@@ -1,4 +1,4 @@
-// The line editor with nothing behind it: what the journeys of TerminalTests drive.
+// A standalone line editor without a database, driven by the terminal tests.
 
 import LineEditor
 
@@ -20,7 +20,7 @@ nonisolated func interrupted(_ signal: Int32) {
   _ = write(1, text.utf8Start, text.utf8CodeUnitCount)
 }
 
-/// Answers a statement that has a meaning here.
+/// Runs a statement: handles the demo's few commands, and echoes the input.
 /// - Returns: false to quit.
 func run(_ statement: String) -> Bool {
   let words = statement.split { $0 == " " || $0 == ";" || $0 == "\n" }

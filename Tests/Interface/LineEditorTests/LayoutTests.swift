@@ -4,10 +4,10 @@ import Testing
 
 @testable import LineEditor
 
-/// A statement, the width it is laid out for, and what must be seen, with `▏` at the cursor.
+/// A statement, a layout width and the expected rows, with `▏` at the cursor.
 private struct Case: CustomTestStringConvertible, Sendable {
   var name: String
-  /// With `▏` at the cursor.
+  /// The statement, with `▏` at the cursor.
   var text: String
   var width: Int
   var rows: [String]
@@ -90,7 +90,7 @@ private let cases = [
     check(seen, test)
   }
 
-  /// On terminals that join emoji and on those that do not, the painted screen is as laid out.
+  /// The painted screen matches the layout whether or not the terminal joins emoji sequences.
   @Test(arguments: cases.filter { $0.width > 2 }, [true, false])
   fileprivate func `a painted statement is on the screen as it was laid out`(
     test: Case, joinsEmoji: Bool
@@ -112,7 +112,8 @@ private let cases = [
       String(row.text.reversed().drop { $0 == " " }.reversed())
     }
     while expected.rows.last == "" { expected.rows.removeLast() }
-    // A terminal that does not join emoji shows something else, but not elsewhere.
+    // A terminal that does not join emoji shows different glyphs, so only the cursor position is
+    // compared.
     if joinsEmoji || !test.text.contains("\u{200D}") { check(screen.text, expected) }
   }
 

@@ -9,7 +9,7 @@ import Testing
     #expect(value == expected, "\(name)")
   }
 
-  /// A text with `▏` at the cursor.
+  /// Builds an edit buffer from text with `▏` at the cursor.
   private func buffer(_ marked: String) -> EditBuffer {
     let parts = marked.split(separator: "▏", omittingEmptySubsequences: false)
     var buffer = EditBuffer(parts.joined())

@@ -14,7 +14,7 @@ import Testing
     #expect(value == expected, "\(name)")
   }
 
-  /// Runs a body with the path of a file that does not exist.
+  /// Runs `body` with the path of a temporary file that does not exist yet.
   private func withFile(_ body: (String) -> Void) {
     let path = "/tmp/loupe-history-\(getpid())-\(UInt64.random(in: 0...UInt64.max))"
     defer { unlink(path) }
@@ -72,7 +72,7 @@ import Testing
       let second = StatementHistory(path: path, limit: 5)
       check(second.entries, (15..<20).map { "s\($0)" }, "loaded")
       check(contents(path).split(separator: "\n").count, 5, "compacted")
-      // The first session does not know of the new file, and finds it all the same.
+      // The first session still appends correctly after the second one has replaced the file.
       first.add("late")
       check(StatementHistory(path: path, limit: 9).entries.suffix(2), ["s19", "late"], "late")
     }

@@ -8,7 +8,7 @@ private struct ErrorCase {
   var statement: String
   var width = 60
   var terminal: String
-  /// Nil where it is the same.
+  /// The expected output in a pipe, or nil if it equals the terminal output.
   var pipe: String?
 }
 

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Rendering
 
-/// Data stays data: it neither controls a terminal nor becomes Markdown.
+/// Data is escaped so that it is never interpreted as terminal control sequences or Markdown.
 struct EscapingTests {
   private static let hostile = "\u{1B}[1m\u{9B}\u{7F}\u{7}\rend"
 

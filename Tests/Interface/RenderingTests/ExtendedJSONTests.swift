@@ -9,7 +9,7 @@ import Testing
       let value = Self.value(&random, depth: 3)
       let text = ExtendedJSON.canonical(value).serialized()
       let back = ExtendedJSON.value(of: try JSON(parsing: text))
-      // NaN differs from itself.
+      // Compare descriptions, because NaN is not equal to itself.
       let isSame = String(describing: back) == String(describing: value)
       return isSame ? nil : "\(text) came back as \(back)"
     }

@@ -3,7 +3,7 @@ import Rendering
 import TestKit
 import Testing
 
-/// One figure of each shape, small enough to be read here.
+/// One small figure of each kind, with its expected rendering.
 private let figures: [(Figure, String)] = [
   (
     .panel(
@@ -254,7 +254,7 @@ private let figures: [(Figure, String)] = [
         ? [] : Gen.array(&random, countMax: 3) { tree(&$0, depth: depth - 1) })
   }
 
-  /// The text without escape sequences.
+  /// Returns the text without escape sequences.
   private func withoutColour(_ text: String) -> String {
     var result = ""
     var isInside = false

@@ -2,7 +2,7 @@ import EngineAPI
 import Rendering
 import Testing
 
-/// Long answers of the pipe are written in pieces, between which they can be stopped.
+/// Long pipe protocol responses are written in chunks, and can be interrupted between chunks.
 @Suite struct LongAnswerTests {
   private static let text = String(repeating: "€\0\"", count: 300_000)
 

@@ -202,7 +202,7 @@ private var otherCases: [OutcomeCase] {
     for (outcome, pushes, expected) in table {
       check(try PipeAnswer.json(of: outcome, pushes: pushes).serialized(), is: expected)
     }
-    // The text of an answer goes out as it is only if that is one line of JSON.
+    // A response body is embedded verbatim only if it is a single line of valid JSON.
     for body in [
       #"{"a": [1, -2.5e3, "\u00e9é", true, {}, []], "b": {"c": null}}"#, "7", "{\n\"a\": 1}",
       "{\"a\" 1}",

@@ -2,7 +2,7 @@ import EngineAPI
 import Rendering
 import Testing
 
-/// Each reply as Redis 7.0's own client showed it: on a terminal, in a pipe, as CSV.
+/// A reply with redis-cli 7.0's output for it: on a terminal, in a pipe and as CSV.
 private struct ReplyCase {
   let reply: Reply
   let terminal: String

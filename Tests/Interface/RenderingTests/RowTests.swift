@@ -14,7 +14,7 @@ private let rows: [[String?]] = [
   [nil, "two\nlines\t|<b>\\ O'Hara", nil, "not json"],
 ]
 
-/// The same three rows in every format, off a terminal.
+/// The same three rows in every output format, when not writing to a terminal.
 private let formats: [(OutputFormat, String)] = [
   (
     .tsv,
@@ -145,8 +145,7 @@ private let formats: [(OutputFormat, String)] = [
 @Suite struct RowTests {
   @Test func `a table is written in every format`() throws {
     for (format, expected) in formats {
-      // Batches of one row, to show that a format keeps nothing from one to the next that it should
-      // not.
+      // Single-row batches check that a format carries no unwanted state between batches.
       for size in [1_000, 1] where !(size == 1 && format == .vertical) {
         let text = try rendered(.pipe(format)) {
           try $0.render(.rows(TestRows(columns, rows, batchSize: size)), to: $1)

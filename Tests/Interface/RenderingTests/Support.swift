@@ -3,7 +3,7 @@ import Rendering
 import TestKit
 import Testing
 
-/// What is rendered, as text.
+/// Returns the text that `write` renders.
 func rendered(_ presentation: Presentation, _ write: (Renderer, TextBuffer) throws -> Void) rethrows
   -> String
 {
@@ -13,7 +13,7 @@ func rendered(_ presentation: Presentation, _ write: (Renderer, TextBuffer) thro
 }
 
 extension Presentation {
-  /// A terminal of 80 columns without colour.
+  /// Returns a terminal presentation, by default 80 columns wide and without color.
   static func terminal(
     _ format: OutputFormat = .box, width: Int = 80, palette: ResultPalette = .none,
     usesASCII: Bool = false, linesShownMax: Int? = nil
@@ -26,7 +26,7 @@ extension Presentation {
   static func pipe(_ format: OutputFormat = .tsv) -> Presentation { Presentation(format: format) }
 }
 
-/// A source that gives its rows in batches of a chosen size.
+/// A row source that returns its rows in batches of a given size.
 final class TestRows: RowSource {
   let columns: [Column]
   let tag: String?
@@ -50,7 +50,7 @@ final class TestRows: RowSource {
   func nextBatch() throws(EngineError) -> RowBatch? { batches.popLast() }
 }
 
-/// Compares two texts and shows where they part, line by line.
+/// Compares two strings, and records an issue that shows both if they differ.
 func check(
   _ actual: String, is expected: String, _ name: String = "",
   sourceLocation: SourceLocation = #_sourceLocation
@@ -61,7 +61,7 @@ func check(
     sourceLocation: sourceLocation)
 }
 
-/// Records a broken rule.
+/// Records an issue with the message `rule` unless `holds` is true.
 func expectTrue(
   _ holds: Bool, _ rule: String, sourceLocation: SourceLocation = #_sourceLocation
 ) {

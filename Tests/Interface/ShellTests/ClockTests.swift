@@ -5,9 +5,9 @@ import Testing
 @testable import Shell
 @testable import Workbench
 
-/// Moving the clock visits every deadline on the way, and can be stopped at each.
+/// Advancing the clock processes every intermediate deadline, and can be interrupted at each one.
 @Suite struct ClockTests {
-  /// Has a deadline every second, and asks for a stop at its tenth.
+  /// An engine that has a deadline every second and raises an interrupt at the tenth.
   private final class Ticker: Engine {
     let environment: Environment
     var events = EventQueue()

@@ -6,7 +6,8 @@ import Testing
 @testable import Shell
 @testable import Workbench
 
-/// Undo, rewind, fork and crash against a model: the answers that the same statements once gave.
+/// Compares undo, rewind, fork and crash with a model: the output that the same statements gave
+/// earlier.
 @Suite struct JournalTests {
   enum Operation: CustomStringConvertible {
     case statement(String)
@@ -46,12 +47,12 @@ import Testing
     }
   }
 
-  /// All that can be seen of the state.
+  /// Returns all observable state.
   static func look(_ stage: Stage) -> String {
     ["keys", "get a", "get b", "get c", "get drawn", "toy/B where"].map(stage.answer).joined()
   }
 
-  /// What is there of keys, without leaving a trace.
+  /// Returns the keys through a view, which adds nothing to the journal.
   static func keys(_ stage: Stage) -> String {
     (try? stage.workbench.host(0).engine.snapshot(of: "toy.keys", arguments: [])).map {
       "\($0)"
@@ -71,12 +72,12 @@ import Testing
   @Test func `going back shows again what was there`() {
     forAll(seeds: 10, generate: Self.operations) { operations in
       let stage = Stage(seed: 7)
-      // A place to go back to for each step: what could be seen after it.
+      // The observable state after each step, which undo must restore.
       var seen: [String] = []
       func mark() {
         let probe = (try? stage.workbench.host(0))?.journal.end
         seen.append(Self.look(stage))
-        // Looking is no step.
+        // Remove the probing statements from the journal, so that they do not count as steps.
         if let probe { try? stage.workbench.host(0).rewind(to: probe) }
       }
       mark()
@@ -87,7 +88,7 @@ import Testing
           mark()
         case .clock(let duration):
           _ = stage.answer("\\clock +\(duration)ms")
-          // Going back does not turn the clock back: what was seen earlier may not be seen again.
+          // Undo does not rewind the clock, so earlier states may no longer be reproducible.
           seen = []
           mark()
         case .fork:

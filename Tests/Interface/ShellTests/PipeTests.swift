@@ -6,7 +6,7 @@ import Testing
 @testable import Shell
 @testable import Workbench
 
-/// Requests and their answers, line by line.
+/// Tests of the line-based pipe protocol.
 @Suite struct PipeTests {
   struct Case: Sendable, CustomTestStringConvertible {
     var testDescription: String
@@ -184,7 +184,7 @@ import Testing
     #"{"family":"toy","text":"a","params":{"a":[1]}}"#, #"{"family":"toy","text":"\ud800"}"#, "{}",
   ])
   func `a request is the same, whichever way it is read`(line: String) {
-    // A member that nobody knows makes any request an unusual one.
+    // An unknown field forces the request off the fast parsing path.
     let unusual = line.replacing("{", with: #"{"x":null,"#, maxReplacements: 1)
     let read = { (line: String) in
       Result { () throws(PipeRequest.Refusal) in
@@ -196,7 +196,7 @@ import Testing
     #expect((try? short.get()) == (try? long.get()))
   }
 
-  /// Input that comes after the first deadline has passed.
+  /// Input that arrives after the first deadline has passed.
   final class LateInput: InputSource {
     let clock: AdjustableClock
     var lines: [String]

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Shell
 
-/// What a person at the prompt sees, and a script does not.
+/// Behavior that applies at an interactive prompt but not in scripts.
 struct PromptTests {
   private let stage = Stage()
 

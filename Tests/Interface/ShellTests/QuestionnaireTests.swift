@@ -4,9 +4,9 @@ import Testing
 
 @testable import Shell
 
-/// Questions that `\decide` asks.
+/// Tests of the `\decide` questionnaire.
 @Suite struct QuestionnaireTests {
-  /// What is typed, and what it comes to; nil if it is given up.
+  /// Typed inputs, each with the resulting arguments, or nil if the questionnaire is canceled.
   static let rows: [(typed: [String?], words: [String]?)] = [
     (
       ["", "", "", "", ""],

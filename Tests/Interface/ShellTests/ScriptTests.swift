@@ -8,7 +8,7 @@ import Testing
 @testable import Workbench
 
 @Suite struct ScriptTests {
-  /// Lines made when they are asked for.
+  /// An input source that generates lines on demand.
   final class EndlessLines: InputSource {
     private var number = 0
     private let count: Int
@@ -66,7 +66,7 @@ import Testing
     #expect(!stage.answer("\\timing off\nrows 1").contains(" ms"))
   }
 
-  /// Statements over many lines, in pieces of every size.
+  /// Feeds multi-line statements in chunks of various sizes.
   @Test func `a statement may be cut anywhere by the reader`() {
     var text = ""
     for number in 0..<200 {
@@ -105,7 +105,7 @@ import Testing
     func waitForInput(milliseconds: Int?) -> Bool { true }
   }
 
-  /// A pipe whose writer sends a text and then waits for the result.
+  /// A pipe whose writer sends some input and then waits for the result.
   final class WaitingInput: InputSource {
     private let input: MemoryInput
     private let wait: () -> Void
@@ -135,7 +135,7 @@ import Testing
     check(runner.run() == .ok && outputs.first?.contains("OK") == true, "\(outputs)")
   }
 
-  /// An input that Ctrl-C cuts short.
+  /// An input source that is interrupted by Ctrl-C.
   final class CutInput: InputSource {
     private let input: MemoryInput
     private let interrupt: InterruptFlag
@@ -165,7 +165,7 @@ import Testing
     check(status != .ok && answer.contains("1") && !answer.contains("one"), "\(answer)")
   }
 
-  /// A script in other encodings than UTF-8, and what is wrong with it.
+  /// The same script in several encodings, each with its expected errors.
   static let encodings: [(name: String, bytes: [UInt8], errors: String)] = {
     let text = "set a \"ä€😀\"\nget a\n"
     let units = Array(text.utf16)
@@ -190,7 +190,7 @@ import Testing
     let example = Self.encodings[index]
     let plain = Stage()
     let due = plain.answer(String(decoding: Self.encodings[0].bytes, as: UTF8.self))
-    // Of a text without a mark one byte tells nothing.
+    // Without a byte order mark, a single byte is not enough to detect the encoding.
     for size in example.name.contains("without") ? [2, 64] : [1, 2, 3, 64] {
       let stage = Stage()
       var runner = ScriptRunner(
@@ -206,7 +206,8 @@ import Testing
     }
   }
 
-  /// What old programs save and people copy, and what is said of it.
+  /// Scripts with legacy line endings, invalid UTF-8 or pasted invisible characters, each with its
+  /// expected output and errors.
   static let oddTexts: [(text: [UInt8], output: String, errors: String)] = [
     (Array("set a 1\rget a\r".utf8), "1", ""),
     (Array("set a K".utf8) + [0xE4] + "se\nget a\n".utf8, "K", "s:1: this line is not valid UTF-8"),
@@ -285,7 +286,7 @@ import Testing
     console.keepsGoing = example.keepsGoing
     var runner = ScriptRunner(console, source: MemoryInput(example.script), name: "s")
     check(runner.run() == example.status, "status of \(example.script)")
-    // Only the first line of each error is compared: the caret is the renderer's business.
+    // Compare only the first line of each error, since the caret line comes from the renderer.
     let heads = errors.text.split(separator: "\n").filter { $0.hasPrefix("s:") }
     let found = heads.map { $0 + "\n" }.joined()
     check(found == example.errors, "errors: \(errors.text)")

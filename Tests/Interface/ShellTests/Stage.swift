@@ -5,7 +5,7 @@ import Rendering
 @testable import Shell
 @testable import Workbench
 
-/// A console over toy families, whose two outputs and files are in memory.
+/// A console over the toy engines, with in-memory output, error output and files.
 final class Stage {
   let clock = VirtualClock()
   let output = TextBuffer()
@@ -23,17 +23,17 @@ final class Stage {
       files: files)
   }
 
-  /// Runs a text and answers with what it wrote, errors after results.
+  /// Runs `text` and returns its output, followed by its errors.
   func answer(_ text: String) -> String {
     _ = console.runText(text)
     return output.take() + errors.take()
   }
 
-  /// One reply as text, without its line feed.
+  /// Runs a statement and returns its output without the trailing newline.
   func reply(_ statement: String) -> String { String(answer(statement).dropLast()) }
 }
 
-/// Files by name.
+/// In-memory files by name.
 final class MemoryFiles: FileStore {
   var contents: [String: String] = [:]
   var written: [String: TextBuffer] = [:]

@@ -6,7 +6,7 @@ import Testing
 @testable import Shell
 @testable import Workbench
 
-/// `\back` and `\forward` against a model: the views as they were after each step.
+/// Compares `\back` and `\forward` with a model: the views recorded after each step.
 @Suite struct TimelineTests {
   enum Operation: CustomStringConvertible {
     case line(String)
@@ -48,7 +48,7 @@ import Testing
     }
   }
 
-  /// Every view of both families, and the clock.
+  /// Returns every view of both engines, and the clock.
   private static func look(_ stage: Stage, hasCluster: Bool) -> String {
     let cluster = ["raft", "nodes", "replication", "messages", "keys @n2", "keys @n3"]
     let views = ["keys", "other.keys"] + (hasCluster ? cluster : [])
@@ -82,7 +82,8 @@ import Testing
           return "after \(operation): \(found)\nbut there was: \(seen[position])"
         }
       case .line, .play:
-        // A statement that changes nothing keeps the future. Going forward must drop it again.
+        // A statement that changes nothing keeps the redo history. Moving forward must discard that
+        // statement again.
         if position < seen.count - 1, timeline.position < timeline.entries.count {
           _ = stage.answer("\\forward")
           position += 1

@@ -4,15 +4,15 @@ import Testing
 @testable import Shell
 @testable import Workbench
 
-/// What a person types who knows other shells better than this one.
+/// Input typed by users who are used to other shells.
 @Suite struct TypingTests {
-  /// Texts typed one after the other, and what each makes to be run; nil if more is to come.
+  /// Sequences of typed lines, each with the resulting command, or nil if the input is incomplete.
   static let typed: [(texts: [String], due: String?)] = [
     (["help"], "\\help"), (["HELP get;"], "\\help get"), (["?"], "\\help"),
     (["exit"], "\\quit"), (["quit;"], "\\quit"), (["sql help"], "\\help sql"),
     (["sql help get"], "\\help sql get"), (["set help 1"], "set help 1"),
     (["exit now"], "exit now"),
-    // Quotes may hold anything.
+    // Commands inside quotes are not recognized.
     (["set a \"x\n\\q"], nil), (["set a \"x\n\\q", "exit\""], "set a \"x\n\\q\nexit\""),
     (["set a x\n\\sessions"], "set a x\n\\sessions"),
   ]

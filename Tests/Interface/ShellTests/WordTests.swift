@@ -5,7 +5,7 @@ import Testing
 @testable import Shell
 @testable import Workbench
 
-/// Tables of what is read and what is suggested.
+/// Table-driven tests of command parsing and suggestions.
 @Suite struct WordTests {
   static let routes: [(String, String)] = [
     ("kv get a", "kv - - |get a"), ("kv", "kv - - |"), ("kv/B x", "kv B - |x"),

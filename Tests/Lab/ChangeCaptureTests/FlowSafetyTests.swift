@@ -10,7 +10,7 @@ import WideColumnFamily
 @testable import ChangeCapture
 @testable import Demos
 
-/// A flow keeps rows apart, follows ALTER TABLE, and touches only its own data.
+/// A flow keeps distinct rows distinct, follows ALTER TABLE, and modifies only its own data.
 @Suite struct FlowSafetyTests {
   private let databases = MemoryDatabases(
     families: [
@@ -18,7 +18,7 @@ import WideColumnFamily
     ], seed: 1)
   private static let captures: [ChangeFlow.Capture] = [.log, .trigger]
 
-  /// - Parameter lines: each begins with its family.
+  /// - Parameter lines: statements, each prefixed with its family name.
   private func run(_ lines: String...) throws {
     for line in lines {
       let parts = line.split(separator: " ", maxSplits: 1).map(String.init)
@@ -55,7 +55,7 @@ import WideColumnFamily
     if case .value(.text(let text)) = try databases.run(script, in: "doc") { text } else { "" }
   }
 
-  /// How many rows kv, search, cql and doc have.
+  /// Returns the row counts in kv, search, cql and doc.
   private func counts() throws -> [Int?] {
     try run("search POST /t/_refresh")
     guard case .response(let response) = try databases.run("GET /t/_count", in: "search")

@@ -11,7 +11,7 @@ import WideColumnFamily
 @testable import ChangeCapture
 @testable import Demos
 
-/// Changes of one database in others.
+/// Change data capture from one database into others.
 @Suite struct FlowTests {
   private static let families = [
     sqlFamily, documentFamily, keyValueFamily, searchFamily, streamFamily, wideColumnFamily,
@@ -43,7 +43,7 @@ import WideColumnFamily
     return flow
   }
 
-  /// What each family says of the users, as `id name score`.
+  /// Returns each family's copy of the users, as `id name score` lines.
   private func contents(_ databases: MemoryDatabases) throws -> [String: [String]] {
     var found: [String: [String]] = [:]
     found["sql"] = Self.lines(try databases.rows("SELECT id, name, score FROM users", in: "sql"))
@@ -73,7 +73,7 @@ import WideColumnFamily
     return found
   }
 
-  /// Rows of cql, whose cells are JSON.
+  /// Reads rows from the cql target, decoding its JSON cells.
   private func wideRows(_ columns: String, _ table: String, _ databases: MemoryDatabases) throws
     -> [[String?]]
   {
@@ -90,7 +90,7 @@ import WideColumnFamily
     lines(hashes.map { row in ["id", "name", "score"].map { row[$0].flatMap(text) } })
   }
 
-  /// Numbers are written alike: `1.50` is 1.5.
+  /// Formats rows as sorted lines, normalizing numbers so that `1.50` equals 1.5.
   private static func lines(_ rows: [[String?]]) -> [String] {
     rows.map { row in
       row.map { cell in
@@ -128,7 +128,7 @@ import WideColumnFamily
     #expect(try contents(databases).values.allSatisfy { $0 == ["1.0 new 2.0"] })
   }
 
-  /// The power fails before a statement, whichever it is. A long run tries them all.
+  /// Crashes before one of the flow's statements. A long run tries every statement.
   @Test(arguments: captures)
   func `no power cut loses a change`(capture: ChangeFlow.Capture) throws {
     let step = Effort.size(short: 43, long: 1)
@@ -166,7 +166,7 @@ import WideColumnFamily
     #expect(cut > 3 + step, "the power never failed")
   }
 
-  /// More rows than are read at once, and a key of two columns.
+  /// Uses more rows than one snapshot batch, and a two-column key.
   @Test func `rows that were there are read to the end, whatever comes in between`() throws {
     for cut in Effort.sample(stride(from: 8, to: 900, by: 149), oneIn: 2) {
       let databases = try prepared(UInt64(cut))

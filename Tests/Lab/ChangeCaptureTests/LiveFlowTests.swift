@@ -8,7 +8,7 @@ import Testing
 @testable import ChangeCapture
 @testable import Workbench
 
-/// A flow in a workbench remembers its table's shape and its targets' offsets only while they hold.
+/// A workbench flow caches its table's schema and its targets' offsets only while they are valid.
 @Suite struct LiveFlowTests {
   private let workbench = Workbench(
     families: [sqlFamily, keyValueFamily, streamFamily], disks: .memory,
@@ -39,8 +39,8 @@ import Testing
     try run("sql", "INSERT INTO t VALUES (4, 0)")
     let before = statementCounts()
     #expect(workbench.retryFlows().claim?.words.hasSuffix("received every change to t") == true)
-    // sql: three reads of the position, two peeks, and three writes of the position and the slot.
-    // kv: DEL, HSET and SET.
+    // Expected statements in sql: three reads of the position, two peeks, and three writes of the
+    // position and the slot. In kv: DEL, HSET and SET.
     #expect(Array(zip(statementCounts(), before).map(-).prefix(2)) == [8, 3])
   }
 

@@ -4,7 +4,7 @@ import Testing
 
 @testable import ConsistencyCheckers
 
-/// Anomalies by the names that Elle gives them.
+/// Anomaly detection, using Elle's names for the anomalies.
 @Suite struct CycleTests {
   private func anomalies(_ transactions: String) throws -> [String] {
     let json = try JSON(parsing: "[\(transactions)]")
@@ -41,7 +41,7 @@ import Testing
     #expect(found == ["G-single-item-realtime"])
   }
 
-  /// Transactions that really ran one after the other, and such whose answers were changed.
+  /// Generates serial histories, and corrupts the read results of some.
   @Test func `what is serializable has no cycle, and a cycle is not serializable`() throws {
     var cycleCount = 0
     for seed in Effort.seeds(1000) {

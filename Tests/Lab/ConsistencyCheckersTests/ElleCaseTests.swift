@@ -4,7 +4,7 @@ import Testing
 
 @testable import ConsistencyCheckers
 
-/// Elle's own cases, which lie beside the project and are not part of it.
+/// Runs Elle's own test cases, which are stored outside this repository.
 @Suite struct ElleCaseTests {
   private static let folder: String = {
     let package = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../..")
@@ -16,7 +16,7 @@ import Testing
 
   static var areThere: Bool { FileManager.default.fileExists(atPath: path) }
 
-  /// What a question for a class of anomalies means.
+  /// Returns the anomaly kinds that make up Elle's anomaly class `name`.
   private static func kinds(askedAs name: String) -> [Anomaly.Kind] {
     switch name {
     case "G1": [.abortedRead, .intermediateRead, .informationCycle, .incompatibleOrder]
@@ -26,7 +26,8 @@ import Testing
     }
   }
 
-  /// `ax1ry12` appends 1 to x and reads 1, 2 of y; `rx` reads nothing.
+  /// Expands Elle's shorthand: `ax1ry12` appends 1 to x and reads [1, 2] from y, and `rx` reads an
+  /// empty list.
   private static func steps(_ text: String) -> String {
     var steps: [(name: Character, key: Character, digits: [Character])] = []
     var isKey = false
@@ -100,7 +101,7 @@ import Testing
       let due = (Self.texts(record["anomaly_types"]) ?? [])
         .filter { $0 != "empty-transaction-graph" }
       #expect(asked.map(\.name).sorted() == due.sorted(), "\(name)")
-      // Where nothing of what was asked for is found, Elle names no level.
+      // Elle reports no isolation level if it finds none of the requested anomalies.
       guard let levels = Self.texts(record["not"]), !levels.isEmpty else { continue }
       #expect(
         IsolationLevel.broken(by: found).map(\.rawValue).sorted()

@@ -4,7 +4,7 @@ import Testing
 
 @testable import ConsistencyCheckers
 
-/// Verdicts are those of trying every order.
+/// Compares the checker's verdicts with a brute-force search over all orders.
 @Suite struct ObjectTests {
   private static let actions: [ObjectModel: [Operation.Action]] = [
     .register: [
@@ -18,8 +18,8 @@ import Testing
     .set: [.read, .add(1), .add(2)],
   ]
 
-  /// Operations of three clients that really ran, each at a moment between its call and its end;
-  /// some answers are changed then.
+  /// Generates a linearizable history of three clients, then corrupts some results unless `isTrue`
+  /// is set.
   private static func history(_ random: inout SeededRandom, isTrue: Bool) -> ObjectHistory {
     let model = Gen.oneOf(&random, ObjectModel.allCases)
     var state = model.initial
@@ -32,7 +32,8 @@ import Testing
       state = next
       let call = max(free[client] + 1, moment * 10 - random.below(15))
       let end = max(call, moment * 10) + 1 + random.below(15)
-      // The client goes on when this one is over; what it asks for later has its effect later.
+      // A client's operations cannot overlap. Start over if this call would come after its
+      // linearization point.
       guard call <= moment * 10 else { return history(&random, isTrue: isTrue) }
       free[client] = end
       operations.append(
@@ -47,7 +48,7 @@ import Testing
     return ObjectHistory(model, operations.sorted { $0.call < $1.call }, keyCount: 1)
   }
 
-  /// Tries all orders, one after the other.
+  /// Whether some order of the operations is valid, by exhaustive search.
   private func canRun(
     _ left: [Operation], _ state: HistoryValue, _ model: ObjectModel, inRealTime: Bool
   ) -> Bool {
@@ -87,14 +88,14 @@ import Testing
   }
 
   @Test(arguments: [
-    // What never ended may have had its effect at any time, or none.
+    // An operation that never completed may have taken effect at any time, or never.
     (#"[0, "write", 0, 1, "?", 1, null], [1, "read", 0, null, null, 2, 3]"#, true),
     (#"[0, "write", 0, 1, "?", 1, null], [1, "read", 0, null, 1, 2, 3]"#, true),
     (
       #"[0, "write", 0, 1, "?", 1, null], [1, "read", 0, null, 1, 2, 3], "#
         + #"[1, "read", 0, null, null, 4, 5]"#, false
     ),
-    // A client may be behind, but not go back.
+    // A stale read is not linearizable.
     (#"[0, "write", 0, 1, null, 1, 2], [1, "read", 0, null, null, 3, 4]"#, false),
   ])
   func `what nobody knows is free`(operations: String, isLinearizable: Bool) throws {

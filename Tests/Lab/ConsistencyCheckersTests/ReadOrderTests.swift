@@ -2,7 +2,8 @@ import ConsistencyCheckers
 import Testing
 
 @Suite struct ReadOrderTests {
-  /// Value 1 is written from 1 to 2. The write of value 2 begins at 5 and is never acknowledged.
+  /// Builds a history in which value 1 is written between times 1 and 2. The write of value 2
+  /// begins at 5 and is never acknowledged.
   private func history(reads: [(value: Int?, call: Int, end: Int)]) -> RegisterHistory {
     var history = RegisterHistory()
     history.append(.write(1), by: 0, on: 0, call: 1, end: 2)

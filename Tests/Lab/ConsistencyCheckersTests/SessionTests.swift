@@ -4,9 +4,9 @@ import Testing
 
 @testable import ConsistencyCheckers
 
-/// What clients may expect of copies that are behind.
+/// Session guarantees for clients of lagging replicas.
 @Suite struct SessionTests {
-  /// - Returns: the promises that are broken.
+  /// - Returns: the names of the violated guarantees.
   private func broken(_ operations: String, model: String = "cas-register") throws -> [String] {
     let line = "{\"model\": \"\(model)\", \"ops\": [\(operations)]}"
     let verdict = try Histories.judge(Array(line.utf8))
@@ -16,7 +16,7 @@ import Testing
 
   @Test(arguments: [
     (#"[0, "write", "x", 1, null, 1, 2], [0, "read", "x", null, 1, 3, 4]"#, []),
-    // "I have just saved it, and it is gone."
+    // A client does not see its own write.
     (
       #"[0, "write", "x", 1, null, 1, 2], [0, "read", "x", null, null, 3, 4]"#,
       ["causal", "read_your_writes"]
@@ -25,21 +25,21 @@ import Testing
       #"[0, "write", "x", 1, null, 1, 2], [1, "read", "x", null, 1, 3, 4], "#
         + #"[1, "read", "x", null, null, 5, 6]"#, ["causal", "monotonic_reads"]
     ),
-    // Somebody sees the second write, and not the first one.
+    // Another client sees the second write but not the first.
     (
       #"[0, "write", "x", 1, null, 1, 2], [0, "write", "y", 2, null, 3, 4], "#
         + #"[1, "read", "y", null, 2, 5, 6], [1, "read", "x", null, null, 7, 8]"#,
       ["causal", "monotonic_writes"]
     ),
-    // An answer is there, and the question is not.
+    // A client sees a write but not the earlier write that it depends on.
     (
       #"[0, "write", "x", 1, null, 1, 2], [1, "read", "x", null, 1, 3, 4], "#
         + #"[1, "write", "y", 2, null, 5, 6], [2, "read", "y", null, 2, 7, 8], "#
         + #"[2, "read", "x", null, null, 9, 10]"#, ["causal", "writes_follow_reads"]
     ),
-    // Behind, but in order.
+    // A stale read by another client violates no session guarantee.
     (#"[0, "write", "x", 1, null, 1, 2], [1, "read", "x", null, null, 3, 4]"#, []),
-    // Two who see two writes in two orders.
+    // Two clients see two writes in opposite orders.
     (
       #"[0, "write", "x", 1, null, 1, 9], [1, "write", "x", 2, null, 1, 9], "#
         + #"[2, "read", "x", null, 1, 10, 11], [2, "read", "x", null, 2, 12, 13], "#

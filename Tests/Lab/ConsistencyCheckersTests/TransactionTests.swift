@@ -59,7 +59,7 @@ import Testing
     #expect(intermediate["G1a"] == false && intermediate["G1b"] == true)
   }
 
-  /// Transactions that really run one after the other, with answers that are changed in some.
+  /// Generates serial histories, and corrupts the read results of some.
   @Test func `a verdict is that of trying every order`() throws {
     var counts = [true: 0, false: 0]
     for seed in Effort.seeds(1000) {

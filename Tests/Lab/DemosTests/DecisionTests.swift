@@ -18,7 +18,7 @@ import WideColumnFamily
     queueFamily, searchFamily,
   ]
 
-  /// A decision measures every candidate, so a short run makes only a sample of the decisions.
+  /// A decision benchmarks every candidate, so a short run makes only a sample of the decisions.
   private static let measuredLines = Effort.sample(
     matrix.map(\.1) + requirements.map(\.0), oneIn: 8)
 
@@ -98,7 +98,7 @@ import WideColumnFamily
   }
 
   @Test func `what is asked makes words that are understood`() throws {
-    // Without families, a decision reads its words and measures nothing.
+    // Without families, a decision only parses its arguments and measures nothing.
     let families = Effort.size(short: [], long: Self.families)
     for question in DecisionQuestion.all {
       #expect(question.choices.contains { $0.word == question.usual })

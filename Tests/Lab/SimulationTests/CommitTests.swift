@@ -3,11 +3,11 @@ import Testing
 
 @testable import Simulation
 
-/// Two-phase commit, message by message.
+/// Tests two-phase commit one message at a time.
 @Suite struct CommitTests {
   private static let coordinator = 2
 
-  /// Two participants and a coordinator.
+  /// Returns a cluster of two participants and a coordinator.
   private func table(_ termination: CommitNode.TerminationProtocol) -> HandTable<CommitNode> {
     HandTable(
       (0..<3).map { CommitNode(id: $0, participantCount: 2, termination: termination) },
@@ -19,7 +19,8 @@ import Testing
     if !holds { Issue.record(Comment(rawValue: what())) }
   }
 
-  /// Everybody has said yes, and the first participant has heard what was decided.
+  /// Returns a cluster in which all participants have voted yes, but only the first has received
+  /// the decision.
   private func halfDecided(_ termination: CommitNode.TerminationProtocol) -> (
     HandTable<CommitNode>, transaction: Int
   ) {
@@ -74,7 +75,7 @@ import Testing
       "all have aborted")
   }
 
-  /// Three shards that have a part in a transaction, one of which sees it through.
+  /// Three shards take part in a transaction, and one of them coordinates it.
   @Test func `all commit or none, whichever shard goes down behind whichever step`() {
     func world() -> World<CommitNode> {
       var world = World(

@@ -1,7 +1,7 @@
 import Foundation
 
-/// Scripts of other projects, in `CONFORMANCE` or else in `../shared/conformance`. Their tests are
-/// skipped if they are absent.
+/// Test scripts from other projects, read from `CONFORMANCE` or else `../shared/conformance`. Their
+/// tests are skipped if they are absent.
 enum ConformanceScripts {
   static let folder: String = {
     let package = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../..")
@@ -19,13 +19,14 @@ enum ConformanceScripts {
     return names.sorted()
   }
 
-  /// Commands and what they print.
+  /// A group of commands and their expected output.
   struct Block {
     var commands: [String]
     var output: [String]
   }
 
-  /// - Parameter separator: between commands and output; an empty line ends the output.
+  /// - Parameter separator: the line between the commands and their output. An empty line ends the
+  ///   output.
   static func blocks(of path: String, separator: String) throws -> [Block] {
     let text = try String(contentsOfFile: "\(folder)/\(path)", encoding: .utf8)
     var blocks: [Block] = []
@@ -49,11 +50,11 @@ enum ConformanceScripts {
     return blocks
   }
 
-  /// `name a b key=(1,2)`: words, and values of `key=`.
+  /// Splits a command such as `name a b key=(1,2)` into positional words and keyed values.
   static func parse(_ command: String) -> (words: [String], values: [String: String]) {
     var words: [String] = []
     var values: [String: String] = [:]
-    // Blanks in brackets and in quotes belong to the value.
+    // Spaces inside parentheses or quotes are part of the value.
     var text = ""
     var depth = 0
     for character in command {
@@ -77,7 +78,7 @@ enum ConformanceScripts {
     return (words, values)
   }
 
-  /// `(1,2,_)` as its elements.
+  /// Splits a list such as `(1,2,_)` into its elements.
   static func list(_ text: String?) -> [String] {
     (text ?? "").trimmingCharacters(in: CharacterSet(charactersIn: "()")).split(separator: ",")
       .map(String.init)

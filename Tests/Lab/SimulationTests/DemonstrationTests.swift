@@ -23,7 +23,7 @@ import Testing
     return report
   }
 
-  /// A short run leaves `membership`, which is slow, to the test of SWIM below.
+  /// A short run skips the slow `membership` demo, which the SWIM test below covers.
   @Test(
     arguments: Demonstration.ofClusters.map(\.name).filter { Effort.isLong || $0 != "membership" })
   func `a demo has its expected results, and its playback ends with them`(name: String) throws {

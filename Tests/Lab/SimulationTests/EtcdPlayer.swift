@@ -3,11 +3,11 @@ import Foundation
 
 @testable import Simulation
 
-/// Plays a script of etcd's raft, and compares the messages that are delivered.
+/// Plays an etcd raft test script and compares the delivered messages.
 struct EtcdPlayer {
   private var table = RaftTable(nodeCount: 1, RaftOptions())
 
-  /// - Returns: what differs first, or what is not understood; nil if nothing is.
+  /// - Returns: the first mismatch or unsupported command, or nil if there is none.
   mutating func play(_ blocks: [ConformanceScripts.Block]) -> String? {
     var isTold = true
     for block in blocks {
@@ -75,7 +75,7 @@ struct EtcdPlayer {
     return log.entries.enumerated().map { "\($1.term)/\(log.firstIndex + $0)" }
   }
 
-  // Messages as etcd prints them, without what entries hold.
+  // Formats a message as etcd prints it, without entry payloads.
 
   static func skeleton(_ letter: RaftTable.Envelope) -> String {
     let (name, log, rest) = parts(of: letter.message.content)
@@ -110,7 +110,7 @@ struct EtcdPlayer {
     }
   }
 
-  /// The messages that a script's output says were received.
+  /// Extracts the received messages from a script's expected output.
   private static func skeletons(in output: [String]) -> [String] {
     var skeletons: [String] = []
     var isReceiving = !output.contains { $0.hasPrefix("> ") } && !output.contains("Messages:")
@@ -137,7 +137,7 @@ struct EtcdPlayer {
 
   private static func normalized(_ text: String) -> String {
     guard let range = text.range(of: " Entries:[") else {
-      // A refused vote has no hint worth the name.
+      // Ignore the hint of a rejected vote, which is always 0.
       return text.contains("VoteResp") ? text.replacing(" (Hint: 0)", with: "") : text
     }
     let entry = text[range.upperBound...].prefix { $0 != " " }

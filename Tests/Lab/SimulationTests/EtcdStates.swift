@@ -2,20 +2,20 @@ import EngineAPI
 
 @testable import Simulation
 
-/// Plays a script of etcd's raft, and compares how nodes stand: who leads whom in which term, who
-/// takes part, and what their logs hold. Which messages bring that about is up to them.
+/// Plays an etcd raft test script and compares node state: roles, leaders, terms, membership and
+/// logs. The messages that produce this state are not compared.
 struct EtcdStates {
   private var table = RaftTable(nodeCount: 1, RaftOptions())
   private var options = RaftOptions()
-  /// A leader that takes part no longer goes at once, and does not look for an heir.
+  /// Whether a removed leader steps down immediately, without transferring leadership.
   private var stepsDown = false
   private var isBegun = false
-  /// By node: the last configuration that the script says it has switched to.
+  /// The last configuration that each node switched to, according to the script.
   private var memberships: [Int: String] = [:]
-  /// How many lines were compared.
+  /// The number of lines compared.
   private(set) var comparedCount = 0
 
-  /// - Returns: what differs first, or what is not understood; nil if nothing is.
+  /// - Returns: the first mismatch or unsupported command, or nil if there is none.
   mutating func play(_ blocks: [ConformanceScripts.Block]) -> String? {
     for block in blocks {
       let (words, values) = ConformanceScripts.parse(block.commands[0])
@@ -39,7 +39,7 @@ struct EtcdStates {
           .map { String($0.prefix { $0 != " " }) }
         found = log.entries.enumerated().map { "\($1.term)/\(log.firstIndex + $0)" }
       case "status":
-        // The leader itself has what it has before its disk has it, or behind that.
+        // Skip the leader's own match index, which may advance before or after its disk write.
         let own = "\(words[1]):"
         due = block.output.filter { !$0.hasPrefix(own) }.map(Self.matches)
         found = matches(known: (Int(words[1]) ?? 1) - 1).filter { !$0.hasPrefix(own) }
@@ -64,7 +64,8 @@ struct EtcdStates {
     memberships[node - 1] = words[5...].joined(separator: " ")
   }
 
-  /// What nodes became last: `INFO 2 became candidate at term 2`.
+  /// Compares each node's role with its last transition in the output, such as `INFO 2 became
+  /// candidate at term 2`.
   private mutating func compareRoles(_ block: ConformanceScripts.Block) -> String? {
     var last: [Int: (role: String, term: String)] = [:]
     for line in block.output {
@@ -75,7 +76,7 @@ struct EtcdStates {
     for (node, due) in last.sorted(by: { $0.key < $1.key }) {
       comparedCount += 1
       let found = table.nodes[node]
-      // Who needs nobody else leads at once.
+      // A node that is a majority by itself becomes leader immediately.
       if found.isLeader, due.role == "candidate", found.membership.isMajority(node) { continue }
       let role = Self.name(of: found.role).lowercased()
       guard role == due.role.replacing("-", with: ""), "\(found.currentTerm)" == due.term else {
@@ -86,7 +87,7 @@ struct EtcdStates {
     return nil
   }
 
-  // States, as etcd prints them.
+  // MARK: - Node state in etcd's format
 
   private static func name(of role: RaftNode.Role) -> String {
     switch role {
@@ -102,7 +103,7 @@ struct EtcdStates {
       + "(\(node.membership.isVoter(node.id) ? "" : "Non-")Voter) Term:\(node.currentTerm) Lead:\((node.leader ?? -1) + 1)"
   }
 
-  /// `1: StateReplicate match=11 next=12` without what is not said alike.
+  /// Reduces a line such as `1: StateReplicate match=11 next=12` to its node and match index.
   private static func matches(_ line: String) -> String {
     line.split(separator: " ").filter { $0.hasSuffix(":") || $0.hasPrefix("match=") }
       .joined(separator: " ")
@@ -114,7 +115,7 @@ struct EtcdStates {
     }
   }
 
-  // Commands.
+  // MARK: - Commands
 
   private mutating func run(
     _ words: [String], _ values: [String: String], _ steps: [Substring]
@@ -131,7 +132,7 @@ struct EtcdStates {
     case "campaign": table.act(nodes[0]) { $0.handleElectionTimeout(&$1) }
     case "stabilize": table.settle(nodes.isEmpty ? nil : nodes)
     case "process-ready": for node in nodes { table.send(from: node) }
-    // Disks write at once here.
+    // Disk writes are synchronous in this simulation.
     case "process-append-thread", "process-apply-thread": return true
     case "deliver-msgs":
       table.drop(to: ConformanceScripts.list(values["drop"]).compactMap { Int($0).map { $0 - 1 } })
@@ -172,7 +173,7 @@ struct EtcdStates {
     return true
   }
 
-  /// Lets a node's time pass, or says when it is to stand for election.
+  /// Advances a node's clock, or sets its election timeout.
   private mutating func pass(_ command: String, at node: Int, timeout: Int) {
     switch command {
     case "tick-heartbeat" where table.nodes[node].isLeader:
@@ -202,19 +203,19 @@ struct EtcdStates {
     return steps.isEmpty ? nil : change
   }
 
-  /// An election takes three to six of them.
+  /// The length of one etcd tick. An election timeout is three to six ticks.
   private var tickLength: Tick { options.electionTimeout.lowerBound / 3 }
 
   private mutating func add(_ count: Int, _ values: [String: String]) -> Bool {
     let known: Set<String> = [
       "voters", "learners", "index", "prevote", "checkquorum", "step-down-on-removal",
-      // How much is on its way or applied at a time changes nothing in the end.
+      // Limits on in-flight messages and apply batches do not affect the final state.
       "inflight", "async-storage-writes", "max-committed-size-per-ready",
       "disable-conf-change-validation",
     ]
     guard known.isSuperset(of: values.keys) else { return false }
     guard let list = values["voters"] else {
-      // They know of nobody, and are told.
+      // These nodes start with an empty configuration and learn it from the leader.
       for _ in 0..<count {
         table.add(RaftNode(id: table.nodes.count, voters: NodeSet(), options: options))
       }

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Simulation
 
-/// Who is held for alive, and how long that takes.
+/// Gossip membership and failure detection, including their timing.
 @Suite struct GossipTests {
   private func check(_ holds: Bool, _ what: @autoclosure () -> String) {
     if !holds { Issue.record(Comment(rawValue: what())) }
@@ -51,7 +51,7 @@ import Testing
     var (now, wrongCounts) = (0, [0, 0])
     for number in 0..<21_000 {
       let next = now + intervals.draw(&random)
-      // The first ones teach it what is usual.
+      // The first 1,000 heartbeats only train the detector.
       if number >= 1000 {
         for phi in 1...2 where detector.phi(at: next) > Double(phi) { wrongCounts[phi - 1] += 1 }
       }
@@ -70,7 +70,7 @@ import Testing
         (0..<5).map { RingNode(id: $0, nodeCount: 5, options: options) },
         latency: .constant(Ticks.millisecond), seed: 1)
       world.start()
-      // Two of the five are no replicas of the key.
+      // Two of the five nodes are not replicas of the key.
       for round in 1...3 {
         for node in 0..<5 {
           _ = world.ask(
@@ -87,7 +87,7 @@ import Testing
       if merging == .counter {
         check(answer == .value(15), "\(String(describing: answer))")
       } else if case .siblings(let values)? = answer {
-        // The last one that a replica took has seen what was there; the others have not.
+        // Only the last write coordinated by a replica supersedes the earlier values.
         check(values.contains(34) && !values.contains { $0 < 20 }, "\(values)")
       } else {
         check(answer == .value(34), "\(String(describing: answer))")

@@ -2,7 +2,7 @@ import EngineAPI
 
 @testable import Simulation
 
-/// Nodes that a test moves by hand: every message waits until it is delivered.
+/// A cluster that a test steps manually. Every message is held until the test delivers it.
 struct HandTable<Node: NodeLogic> {
   struct Envelope {
     var sender: Int
@@ -12,9 +12,9 @@ struct HandTable<Node: NodeLogic> {
 
   private(set) var nodes: [Node]
   private var disks: [[Node.Record]]
-  /// Said by a node, and not sent yet.
+  /// Messages that each node has produced but not yet sent.
   private var outboxes: [[Envelope]]
-  /// On their way.
+  /// Messages that are sent but not yet delivered.
   private(set) var letters: [Envelope] = []
   private(set) var delivered: [Envelope] = []
   private var clocks: [Tick]
@@ -22,14 +22,14 @@ struct HandTable<Node: NodeLogic> {
   var isCut: (Int, Int) -> Bool = { _, _ in false }
   private var requestCount = 0
   private(set) var replies: [Effects<Node.Message, Node.Record>.Reply] = []
-  /// By request: the node that was asked.
+  /// The node that received each request, by request number.
   private(set) var askedNodes: [Int: Int] = [:]
-  /// What nodes have written, in its order.
+  /// The records that nodes have written, in write order.
   private var written: [(node: Int, record: Node.Record)] = []
-  /// What a step has made of a node, in words of the test.
+  /// Describes how a step changed a node, in the test's own notation.
   var describe: (_ before: Node, _ after: Node) -> [String] = { _, _ in [] }
   private var descriptions: [String] = []
-  /// Looks at a node behind its step, and at what it wrote.
+  /// Checks a node and the records that it wrote after each step. Returns any violation.
   private var inspect: (Node, [Node.Record]) -> String?
   private(set) var broken: String?
 
@@ -50,7 +50,7 @@ struct HandTable<Node: NodeLogic> {
     act(node) { $0.start(from: records, &$1) }
   }
 
-  /// Another node comes.
+  /// Adds and starts a node.
   mutating func add(_ node: Node, records: [Node.Record] = []) {
     nodes.append(node)
     disks.append(records)
@@ -80,7 +80,7 @@ struct HandTable<Node: NodeLogic> {
     broken = broken ?? inspect(nodes[node], effects.records)
   }
 
-  /// Lets time pass for a node.
+  /// Advances a node's clock and fires its due timers.
   mutating func tick(_ node: Int, by duration: Tick) {
     clocks[node] += duration
     for timer in deadlines[node].keys.sorted() {
@@ -99,8 +99,8 @@ struct HandTable<Node: NodeLogic> {
     return requestCount
   }
 
-  /// Sends what a node has said.
-  /// - Returns: whether it had said anything.
+  /// Moves a node's outbox to the network.
+  /// - Returns: whether the outbox had any messages.
   @discardableResult
   mutating func send(from node: Int) -> Bool {
     defer { outboxes[node] = [] }
@@ -108,8 +108,8 @@ struct HandTable<Node: NodeLogic> {
     return !outboxes[node].isEmpty
   }
 
-  /// Delivers what is on its way to a node.
-  /// - Returns: whether there was anything.
+  /// Delivers the in-flight messages addressed to a node.
+  /// - Returns: whether there were any.
   @discardableResult
   mutating func deliver(to node: Int, where isWanted: (Envelope) -> Bool = { _ in true }) -> Bool {
     func isMeant(_ letter: Envelope) -> Bool { letter.receiver == node && isWanted(letter) }
@@ -124,7 +124,7 @@ struct HandTable<Node: NodeLogic> {
 
   mutating func drop(to nodes: [Int]) { letters.removeAll { nodes.contains($0.receiver) } }
 
-  /// Sends and delivers until nobody has anything to say.
+  /// Sends and delivers messages until none are left.
   mutating func settle(_ some: [Int]? = nil) {
     let some = some ?? Array(nodes.indices)
     for _ in 0..<1000 {
@@ -159,14 +159,14 @@ struct HandTable<Node: NodeLogic> {
 typealias RaftTable = HandTable<RaftNode>
 
 extension HandTable where Node == RaftNode {
-  /// Raft nodes whose five properties are checked after every step.
+  /// Creates a Raft cluster whose five safety properties are checked after every step.
   init(nodeCount: Int, _ options: RaftOptions, records: [RaftRecord] = []) {
     self.init(options, disks: [[RaftRecord]](repeating: records, count: nodeCount))
   }
 
   init(_ options: RaftOptions, disks: [[RaftRecord]]) {
     let voters = NodeSet(count: disks.count)
-    // Others may come.
+    // Allow for nodes that are added later.
     var invariants = RaftInvariants(nodeCount: NodeSet.nodeCountMax)
     self.init(
       disks.indices.map { RaftNode(id: $0, voters: voters, options: options) }, disks: disks

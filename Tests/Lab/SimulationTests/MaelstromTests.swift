@@ -5,19 +5,19 @@ import Testing
 
 @testable import Simulation
 
-/// Servers that exchange the lines that Maelstrom would carry from one to the other.
+/// Tests servers that exchange the JSON lines that Maelstrom would route between them.
 @Suite struct MaelstromTests {
-  /// Carries lines, by a clock of its own.
+  /// Routes messages between servers on a virtual clock.
   private struct Carrier {
     static let latency = 2 * Ticks.millisecond
 
     var now: Tick = 0
     var servers: [MaelstromServer]
     private var lines: [(time: Tick, text: String)] = []
-    /// What clients were told.
+    /// The replies sent to clients.
     private var answers: [(time: Tick, body: JSON)] = []
     private var messageCount = 0
-    /// Nodes that no line reaches, and whose lines reach nobody.
+    /// Partitioned nodes, which neither send nor receive messages.
     var isCutOff: Set<Int> = []
 
     init(_ workload: MaelstromWorkload, nodeCount: Int = 3) throws {
@@ -30,8 +30,8 @@ import Testing
       try run(for: 2 * Ticks.second)
     }
 
-    /// - Parameter body: without its braces and number.
-    /// - Returns: the number under which it is answered.
+    /// - Parameter body: the JSON fields, without braces or a message ID.
+    /// - Returns: the message ID that the reply will refer to.
     @discardableResult
     mutating func ask(_ node: Int, _ body: String) throws -> Int {
       messageCount += 1
@@ -79,7 +79,7 @@ import Testing
     }
   }
 
-  /// Questions to nodes, and what the answer has to be besides its number.
+  /// Requests for each workload, each with its expected reply apart from the message IDs.
   static let dialogues: [(MaelstromWorkload, [(node: Int, body: String, answer: String)])] = [
     (
       .echo,

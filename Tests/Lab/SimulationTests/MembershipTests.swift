@@ -4,13 +4,13 @@ import Testing
 
 @testable import Simulation
 
-/// Nodes come and go while a cluster works.
+/// Raft membership changes in a running cluster.
 @Suite struct MembershipTests {
   private func check(_ holds: Bool, _ what: @autoclosure () -> String) {
     if !holds { Issue.record(Comment(rawValue: what())) }
   }
 
-  /// Five nodes, of which the first three take part.
+  /// Returns five nodes, of which the first three are voters.
   private func world() -> World<RaftNode> {
     var options = RaftOptions()
     options.entryCountPerSnapshot = 20
@@ -22,7 +22,7 @@ import Testing
     return world
   }
 
-  /// Asks whoever leads.
+  /// Submits a command to the current leader and returns its result.
   private func ask(_ world: inout World<RaftNode>, _ command: Command) -> Answer? {
     guard let leader = world.leader else { return nil }
     _ = world.takeReplies()
@@ -68,8 +68,8 @@ import Testing
     table.act(0) { $0.startElection(isTransfer: true, &$1) }
     table.settle()
     _ = table.takeReplies()
-    // n2 hands it on, and the network brings it twice: the leader is about to go when the second
-    // one comes.
+    // n2 forwards the change and the network duplicates it. The leader is about to step down when
+    // the duplicate arrives.
     table.ask(1, .change(.init(removed: NodeSet([0]))))
     table.send(from: 1)
     guard let letter = table.letters.last else { return check(false, "it was not handed on") }
@@ -99,7 +99,7 @@ import Testing
     check(answers.contains(.refused("another membership change is in progress")), "\(answers)")
   }
 
-  /// Entries: `c` begins a change, `e` ends one, `w` writes.
+  /// In the log strings, `c` begins a membership change, `e` ends one and `w` is a write.
   @Test func `a log tells which changes are committed`() {
     let due: [(log: String, index: Int)] = [
       ("", 0), ("www", 0), ("wcw", 0), ("wcwe", 2), ("wcwec", 4), ("wcwcw", 2), ("wcwee", 2),
@@ -116,7 +116,8 @@ import Testing
   }
 
   @Test func `one of those that have a write votes for every new leader`() {
-    // Two of five have it. Three others are a majority, and must not be enough.
+    // Two of five nodes have the write. The other three are a majority, but must not be enough to
+    // elect a leader.
     var options = RaftOptions()
     (options.usesPreVote, options.checksQuorum) = (false, false)
     options.acknowledgement = .followers(1)
@@ -132,7 +133,7 @@ import Testing
     table.settle()
     check(!table.nodes[2].isLeader, "three that lack the write have elected a leader")
     table.isCut = { $0 == 0 || $1 == 0 }
-    // In the next term the others have not voted yet.
+    // A second timeout reaches a term in which the other nodes have not voted yet.
     for _ in 0..<2 {
       table.act(1) { $0.handleElectionTimeout(&$1) }
       table.settle()

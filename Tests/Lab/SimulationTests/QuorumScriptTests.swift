@@ -3,7 +3,7 @@ import Testing
 
 @testable import Simulation
 
-/// What majorities commit and elect, and how memberships change: etcd's own scripts, literally.
+/// Runs etcd's quorum and configuration change scripts unmodified.
 @Suite(.enabled(if: ConformanceScripts.areThere, "the conformance cases are not here"))
 struct QuorumScriptTests {
   private typealias Scripts = ConformanceScripts
@@ -31,7 +31,8 @@ struct QuorumScriptTests {
     text == "zero" ? [] : Scripts.list(text).compactMap { Int($0) }
   }
 
-  /// Values stand in the order in which the nodes are first named. Nodes count up to 123.
+  /// Pairs node IDs with the values of `name`, which are listed in the order in which the nodes
+  /// first appear. IDs go up to 123.
   private func numbered(_ values: [String: String], _ name: String) -> [(id: Int, value: String)] {
     var ids: [Int] = []
     for id in nodes(values["cfg"]) + nodes(values["cfgj"]) where !ids.contains(id) {
@@ -67,7 +68,7 @@ struct QuorumScriptTests {
       Quorum.committed(by: set(values["cfg"]), reached),
       Quorum.committed(by: set(values["cfgj"]), reached))
     guard !indexes.isEmpty else { return ["<empty majority quorum>∞"] }
-    // Each bar is as long as there are nodes with less.
+    // A bar's length is the number of nodes with a lower index.
     let count = indexes.count
     let lines = indexes.map { entry -> String in
       let bar: String
@@ -91,7 +92,7 @@ struct QuorumScriptTests {
     for file in try Scripts.names(in: "etcd-raft/confchange/testdata") {
       let path = "etcd-raft/confchange/testdata/\(file)"
       var membership = Membership()
-      // Each command is an entry more.
+      // Each command counts as one more log entry.
       for (number, block) in try Scripts.blocks(of: path, separator: "----").enumerated() {
         let steps = block.commands.dropFirst().flatMap { $0.split(separator: " ") }
           .compactMap(step)

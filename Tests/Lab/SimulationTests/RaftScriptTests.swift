@@ -4,12 +4,12 @@ import Testing
 
 @testable import Simulation
 
-/// Scripts of etcd's raft and of toydb, as far as they ask what this Raft has.
+/// Runs the Raft test scripts of etcd and toydb that use only features implemented here.
 @Suite(.enabled(if: ConformanceScripts.areThere, "the conformance cases are not here"))
 struct RaftScriptTests {
   private typealias Scripts = ConformanceScripts
 
-  // etcd: every message that is delivered, in its order.
+  // Compares every delivered message with etcd's, in order.
 
   @Test func `nodes tell each other what etcd's do`() throws {
     var passed: [String] = []
@@ -30,7 +30,7 @@ struct RaftScriptTests {
     }
   }
 
-  // etcd: how nodes stand, whatever they said for it.
+  // Compares node state with etcd's, regardless of the messages exchanged.
 
   @Test func `nodes come to stand as etcd's do`() throws {
     var passed: [String] = []
@@ -51,7 +51,7 @@ struct RaftScriptTests {
     }
   }
 
-  // toydb: what nodes append, who leads, what is committed and answered, and how all stand.
+  // Compares appends, leaders, commits, client responses and node status with toydb's.
 
   @Test func `clusters come to stand as toydb's do`() throws {
     var passed: [ToyPlayer.Depth: [String]] = [:]

@@ -3,43 +3,43 @@ import Foundation
 
 @testable import Simulation
 
-/// Plays a script of toydb's Raft, and compares what comes of it: which entries each node appends,
-/// who leads which term, what leaders commit, which clients are answered, and what `status` says of
-/// each node.
+/// Plays a toydb Raft script and compares the outcome: the entries that each node appends, the
+/// leader of each term, what leaders commit, which clients get a response, and each node's `status`
+/// output.
 ///
-/// Its followers hear of commits with heartbeats only, and ours with entries, too: so commits of
-/// followers are not compared. Nor are its messages: a read costs it a round of its own kind. A
-/// candidate that has lost goes on standing there, and waits as a follower here.
+/// toydb's followers learn of commits only from heartbeats, while ours also learn from appends, so
+/// follower commits are not compared. Neither are messages, because toydb uses a separate round for
+/// reads. A candidate that loses remains a candidate in toydb, but becomes a follower here.
 struct ToyPlayer {
   private static let unit = Ticks.second
 
-  /// What is compared. Where one message more or less finds the place where logs part, the same
-  /// comes of it a step later.
+  /// How much is compared. If finding where two logs diverge takes one message more or less, the
+  /// same outcome occurs a step apart.
   enum Depth: CaseIterable {
     case everything
-    /// What `status` says.
+    /// Only the output of `status`.
     case status
-    /// What it says when everybody has come to rest.
+    /// Only the output of `status` after the cluster has stabilized.
     case rest
   }
 
   let depth: Depth
   private var table = RaftTable(nodeCount: 1, RaftOptions())
   private var groups: [[Int]] = []
-  /// How many lines of the script were compared with something.
+  /// The number of script lines compared.
   private(set) var comparedCount = 0
 
-  /// - Returns: what differs first, or what is not understood; nil if nothing is.
+  /// - Returns: the first mismatch or unsupported command, or nil if there is none.
   mutating func play(_ blocks: [ConformanceScripts.Block]) -> String? {
     for block in blocks {
       var (status, happened): ([String], [String]) = ([], [])
       for command in block.commands {
-        // What stands in brackets is done without a word.
+        // A command in parentheses produces no output.
         let isSilent = command.hasPrefix("(")
         let (words, values) = ConformanceScripts.parse(
           isSilent ? String(command.dropFirst().dropLast()) : command)
         guard run(words, values) else { return "what is \(command)" }
-        // What is said is on its way at once, whoever is cut off later.
+        // Send messages immediately, so that they are in flight before any later partition.
         for node in table.nodes.indices { table.send(from: node) }
         if !isSilent { status += self.status(after: words, values) }
         if let broken = table.broken { return broken }
@@ -51,7 +51,7 @@ struct ToyPlayer {
     return comparedCount == 0 ? "nothing was compared" : nil
   }
 
-  /// What a command has to print of how nodes stand.
+  /// Returns the node status lines that a command prints.
   private func status(after words: [String], _ values: [String: String]) -> [String] {
     let nodes = words.dropFirst().compactMap { Int($0).map { table.nodes[$0 - 1] } }
     switch words[0] {
@@ -64,7 +64,7 @@ struct ToyPlayer {
     }
   }
 
-  /// `{1: 2, 2: 2}`
+  /// Formats the leader's match indexes as `{1: 2, 2: 2}`.
   private func matches(known leader: RaftNode) -> String {
     let list = leader.membership.progress.enumerated().compactMap { node, progress in
       progress.map { "\(node + 1): \($0.matchIndex)" }
@@ -84,13 +84,14 @@ struct ToyPlayer {
     }
     guard depth == .everything else { return nil }
     let due = block.output.compactMap(event).sorted()
-    // Who gets an answer is compared for every request; an error there may be silence here.
+    // Every request is checked for a response, although a toydb error may correspond to no response
+    // here.
     comparedCount += due.count
     comparedCount += block.output.count { $0.hasPrefix("c") && $0.contains(" ClientRequest ") }
     return due == happened.sorted() ? nil : "\(place): \(happened.sorted()), not \(due)"
   }
 
-  // What happened, in words of our own.
+  // MARK: - Normalized events
 
   init(_ depth: Depth) { self.depth = depth }
 
@@ -124,7 +125,7 @@ struct ToyPlayer {
     return events
   }
 
-  /// The same of a line of toydb's; nil for what is not compared.
+  /// Converts a toydb output line to a normalized event, or returns nil if it is not compared.
   private func event(_ line: String) -> String? {
     let words = line.split(separator: " ").map(String.init)
     guard words.count > 2, let name = words[0].split(separator: "@").first else { return nil }
@@ -142,7 +143,7 @@ struct ToyPlayer {
     return "\(name) commit \(words[2])"
   }
 
-  // Commands.
+  // MARK: - Commands
 
   private mutating func run(_ words: [String], _ values: [String: String]) -> Bool {
     let numbers = words.dropFirst().compactMap { Int($0).map { $0 - 1 } }
@@ -189,7 +190,7 @@ struct ToyPlayer {
     return true
   }
 
-  /// A message that nobody has sent: `{"from":2,"term":1,"message":{"AppendResponse":{…}}}`.
+  /// Injects a forged message, such as `{"from":2,"term":1,"message":{"AppendResponse":{…}}}`.
   private mutating func step(to node: Int, _ text: String) -> Bool {
     let json = try? JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any]
     guard let json, let sender = json["from"] as? Int, let term = json["term"] as? Int,
@@ -223,7 +224,7 @@ struct ToyPlayer {
     table = RaftTable(nodeCount: values["nodes"].flatMap { Int($0) } ?? 1, options)
     groups = []
     table.describe = Self.describe
-    // Who is alone leads at once.
+    // The only node of a cluster becomes leader immediately.
     let alone = table.nodes.count == 1 ? 1 : nil
     guard let leader = values["leader"].flatMap({ Int($0) }) ?? alone else { return }
     table.act(leader - 1) { $0.startElection(isTransfer: true, &$1) }
@@ -243,12 +244,13 @@ struct ToyPlayer {
       "n\(node.id + 1)@\(node.currentTerm) \(role) last=\(node.log.lastIndex)@\(node.log.lastTerm)"
   }
 
-  /// The same of a line of toydb's.
+  /// Extracts the comparable part of a toydb status line.
   private static func core(of line: String) -> String? {
     if let matches = line.range(
       of: "ClientResponse id=.* match_index: ", options: .regularExpression)
     {
-      // A follower hands the answer on, and says it once more.
+      // A follower forwards the response, which prints it twice. Keep only the line addressed to
+      // the client.
       guard line.contains("→ c") else { return nil }
       return String(line[matches.upperBound...].prefix { $0 != "}" }) + "}"
     }

@@ -4,8 +4,8 @@ import Testing
 
 @testable import Simulation
 
-/// What the papers tell of, done by hand: Raft's figures 7 and 8, split votes, Paxos' competing
-/// proposers, Dynamo's hints and siblings.
+/// Steps manually through scenarios from the papers: Raft's figures 7 and 8, split votes, Paxos's
+/// competing proposers, and Dynamo's hints and siblings.
 @Suite struct TraceTests {
   private func check(_ holds: Bool, _ what: @autoclosure () -> String) {
     if !holds { Issue.record(Comment(rawValue: what())) }
@@ -22,7 +22,7 @@ import Testing
     terms.enumerated().map { Entry(term: $1, command: .write(key: 0, value: $0 + $1 * 100)) }
   }
 
-  // Raft.
+  // MARK: - Raft
 
   @Test func `an election and a write take two messages for each other node`() {
     var table = RaftTable(nodeCount: 3, options())
@@ -61,7 +61,8 @@ import Testing
     check(table.nodes.allSatisfy { $0.log == table.nodes[0].log }, "all logs are the leader's")
   }
 
-  /// Five nodes; n1 and n5 lead in turns, and entry 2 comes to stand on a majority.
+  /// Plays figure 8 of the Raft paper: n1 and n5 alternate as leader of five nodes, and entry 2
+  /// reaches a majority.
   private func figure8(_ defect: RaftOptions.Defect?) -> (table: RaftTable, commitIndex: Int) {
     var table = RaftTable(
       nodeCount: 5,
@@ -79,7 +80,7 @@ import Testing
     elect(0, by: [1, 2, 3, 4])
     table.settle()
     elect(0, by: [1, 2, 3, 4])
-    // Its entry 2 reaches n2 alone.
+    // n1's entry 2 reaches only n2.
     table.isCut = { $0 + $1 != 1 }
     table.settle()
     elect(4, by: [2, 3])
@@ -87,7 +88,7 @@ import Testing
     table.settle()
     elect(0, by: [1, 2, 3])
     elect(0, by: [1, 2, 3])
-    // n2 gets everything, n3 entry 2 and not yet what is behind it.
+    // n2 receives all entries. n3 receives entry 2 but not yet the later ones.
     table.isCut = { one, other in !(one == 0 && other < 3) && !(other == 0 && one < 3) }
     for _ in 0..<2 {
       table.send(from: 0)
@@ -122,7 +123,7 @@ import Testing
       table.deliver(to: 2)
       table.send(from: 2)
       table.start(2)
-      // It leads now, and nobody has heard of it yet.
+      // n1 becomes leader, but no other node knows it yet.
       table.deliver(to: 0)
       table.act(1) { $0.handleElectionTimeout(&$1) }
       table.settle([1, 2])
@@ -161,9 +162,9 @@ import Testing
     check(table.broken == nil, table.broken ?? "")
   }
 
-  // Paxos.
+  // MARK: - Paxos
 
-  /// n1 reaches n1 and n2, n3 reaches n2 and n3.
+  /// Runs two competing proposers. n1 can reach only n1 and n2, and n3 only n2 and n3.
   private func competition(forgets: Bool) -> PaxosAgreement {
     var options = PaxosNode.Options()
     options.forgetsPromises = forgets
@@ -199,7 +200,7 @@ import Testing
     check(!competition(forgets: true).holds, "a forgotten promise should choose two values")
   }
 
-  // Dynamo.
+  // MARK: - Dynamo
 
   @Test func `a node that stands in keeps a write, and hands it over`() {
     var options = RingOptions()
@@ -243,7 +244,7 @@ import Testing
           let command: Command =
             merging == .counter || merging == .set
             ? .add(key: 0, value: value) : .write(key: 0, value: value)
-          // What a clock shows is a node's alone.
+          // Timestamps are random, since node clocks are not synchronized.
           cell = Cell.written(command, over: cell, by: node, at: random.below(1 << 30), merging)
         }
         return cell
@@ -257,7 +258,7 @@ import Testing
   }
 
   @Test func `keys go to nodes as in other implementations`() {
-    // Of the reference implementation's own tests.
+    // These cases come from the reference implementation's tests.
     let due: [(key: UInt64, nodeCount: Int, node: Int)] = [
       (10_863_919_174_838_991, 11, 6), (2_016_238_256_797_177_309, 11, 3), (2, 100_001, 80_343),
     ]

@@ -4,7 +4,8 @@ import Testing
 
 @testable import Simulation
 
-/// Random schedules: protocols keep their promises, and checkers notice where one does not.
+/// Under random fault schedules, protocols keep their guarantees, and checkers detect those that do
+/// not.
 @Suite struct TrialTests {
   @Test(arguments: ["raft", "quorum", "sync", "semi"])
   func `no schedule breaks a protocol`(name: String) throws {
@@ -14,7 +15,7 @@ import Testing
     if let shortest = report.shortest {
       Issue.record(Comment(rawValue: "\(report.witness ?? "")\n\(shortest.text)"))
     }
-    // A batch in which nothing ever happened would prove nothing.
+    // Require these events, since a batch without faults would prove nothing.
     let due =
       name == "quorum"
       ? ["a node restarted", "too few replicas responded"]
@@ -30,7 +31,7 @@ import Testing
     for occurrence in missing.sorted() { Issue.record("\(name): in no run \(occurrence)") }
   }
 
-  /// Schedules that broke something once, as short as they still did.
+  /// Regression schedules, each minimized while it still reproduced its bug.
   @Test(arguments: [
     """
     loupe schedule 1
@@ -48,7 +49,7 @@ import Testing
     }
   }
 
-  /// The first seed that reveals each mistake.
+  /// The first seed that reveals each injected defect.
   static let defects: [(subject: String, firstSeed: UInt64)] = [
     ("raft skip-fsync", 0), ("raft ack-before-replicate", 10), ("raft vote-for-anybody", 0),
     ("raft stale-reads", 248), ("raft forget-vote", 25), ("async", 1), ("quorum small-quorum", 0),

@@ -9,7 +9,7 @@ import Testing
 
 @testable import Topologies
 
-/// What a cluster takes from a family's support values, and what it does without them.
+/// How a cluster uses a family's support values, and its defaults without them.
 @Suite struct FamilySupportTests {
   @Test(arguments: ["raft", "replicas sync"])
   func `a family without support values is replicated with a leader`(topology: String) throws {

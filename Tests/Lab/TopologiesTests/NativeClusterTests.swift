@@ -6,8 +6,7 @@ import Testing
 @testable import Simulation
 @testable import Topologies
 
-/// What every family's own kind of cluster must do. The statements are those of its `\shake`
-/// workload.
+/// Requirements for every family's native cluster. The statements come from its `\shake` workload.
 @Suite struct NativeClusterTests {
   static let names = ReplicationScriptTests.families.filter {
     $0.support(ClusterSupport.self) != nil
@@ -16,7 +15,8 @@ import Testing
   private struct Subject {
     let family: Family
     let workload: SetWorkload
-    /// Its workload also runs on a single engine. It is `replicas` where that is a native cluster.
+    /// A cluster kind whose workload also runs on a single engine. It is `replicas` if that is a
+    /// native cluster.
     let kind: String
 
     init(_ name: String) throws {

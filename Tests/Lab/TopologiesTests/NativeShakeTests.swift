@@ -5,7 +5,7 @@ import Testing
 @testable import Simulation
 @testable import Topologies
 
-/// `\shake` on each family's own kind of cluster.
+/// Tests `\shake` on each family's native cluster.
 @Suite struct NativeShakeTests {
   private let budget = StatementBudget(interrupt: InterruptFlag())
 

@@ -7,7 +7,7 @@ import Testing
 
 /// A ``RaftGroup`` with its logs on disks, under random faults.
 @Suite struct RaftGroupTests {
-  /// Its state is the list of applied one-byte entries.
+  /// A state machine whose state is the list of applied one-byte entries.
   private final class Machine: RaftStateMachine {
     var entries: [UInt8] = []
     var restoreCount = 0
@@ -30,7 +30,7 @@ import Testing
     let group: RaftGroup
     let disks = (0..<4).map { _ in FolderDisk("n-", of: MemoryDisk()) }
     var machines: [Int: Machine] = [:]
-    /// By entry.
+    /// The verdict for each proposed entry.
     var verdicts: [UInt8: RaftGroup.Verdict] = [:]
 
     init(voterCount: Int, seed: UInt64 = 1) throws {

@@ -15,14 +15,14 @@ import WideColumnFamily
 @testable import Simulation
 @testable import Topologies
 
-/// Real engines on several nodes, statement by statement.
+/// Tests real engines on several nodes, one statement at a time.
 @Suite struct ReplicationScriptTests {
   static let families = [
     keyValueFamily, sqlFamily, wideColumnFamily, documentFamily, streamFamily, queueFamily,
     graphFamily, searchFamily,
   ]
 
-  /// Scripts of several families. Those of one family are in its own test target.
+  /// Scripts that span several families. Single-family scripts are in that family's test target.
   @Test(arguments: try GoldenScript.all())
   func `clients of a cluster are told the truth`(script: GoldenScript) throws {
     try ClusterBench.check(script, among: Self.families)
@@ -33,7 +33,7 @@ import WideColumnFamily
     let engine = try #require(bench.host.engine as? ReplicatedEngine)
     engine.steps = StepStore(sizeBytesMax: 4096)
     _ = bench.run("\\stop n3")
-    // More than the log keeps, too.
+    // Write more entries than the log retains.
     for number in 0..<1500 { _ = bench.run("SET k\(number % 100) \(number)") }
     #expect(engine.steps.sizeBytes <= 4096)
     #expect(engine.world.members[0].node.log.snapshotIndex > 0)

@@ -57,7 +57,7 @@ import Testing
     }
   }
 
-  /// **Source:** Redis' documentation of CLUSTER KEYSLOT.
+  /// **Source:** the Redis documentation of CLUSTER KEYSLOT.
   @Test func `slots are those of Redis Cluster`() {
     let slots = ["somekey", "foo{hash_tag}", "bar{hash_tag}", "123456789"].map { ShardKey($0).slot }
     #expect(slots == [11058, 2515, 2515, 12739])

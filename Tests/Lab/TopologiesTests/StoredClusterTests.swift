@@ -9,7 +9,7 @@ import Testing
 
 @testable import Topologies
 
-/// Clusters reopen from their disks, wherever the process that wrote them has stopped.
+/// Clusters reopen from their disks, wherever the writing process was killed.
 @Suite struct StoredClusterTests {
   private static let table = [
     "CREATE TABLE t (id int PRIMARY KEY, n int);",
@@ -17,9 +17,10 @@ import Testing
   ]
   private static let keys = (1...12).map { "SET k\($0) \($0)" }
 
-  /// Runs `work` once for each of its disk operations, with the disk gone from that operation on.
-  /// - Parameter step: how far apart the operations are that are tried.
-  /// - Returns: the distinct results of `question` in a cluster that reopens what was left.
+  /// Runs `work` once for each of its disk operations, with the disk failing from that operation
+  /// on.
+  /// - Parameter step: the stride between the operations that are tried.
+  /// - Returns: the distinct results of `queries` in a cluster reopened from the surviving data.
   private func resultsAfterKills(
     _ family: Family, _ topology: String, setup: [String], work: [String], question: [String],
     step: Int = 1
@@ -123,7 +124,7 @@ import Testing
   }
 }
 
-/// A disk that can refuse to open files and to restore images.
+/// A disk that can be set to fail opening files and restoring images.
 private final class FullDisk: Disk {
   var isFull = false
   private let disk = MemoryDisk()

@@ -32,7 +32,7 @@ import Testing
     ) { EngineError("test", .corruption, $0.description) }
   }
 
-  /// `text`, as the Python packages and the command-line tools compress it.
+  /// `text`, as compressed by the Python packages and the command-line tools.
   private static let foreign: [(codec: Codec?, base64: String)] = [
     (.gzip, "H4sIAAAAAAACA0tMSk5JTUvPSBylyaIBTybCl0ABAAA="),
     (.zlib, "eJxLTEpOSU1Lz0gcpcmiAcISfaE="),

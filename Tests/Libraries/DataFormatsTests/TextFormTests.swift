@@ -13,7 +13,7 @@ import Testing
     #expect(floats.map(JavaNumber.text) == ["0.1", "0.001", "1.6777216E7", "3.4028235E38"])
   }
 
-  /// The count is how many of the hyphen rules accept the text, from the most lenient on.
+  /// The count is the number of hyphen rules that accept the text, starting from the most lenient.
   @Test(arguments: [
     ("6BA7B810-9dad-11d1-80b4-00c04fd430c8", 3), ("6ba7b8109dad11d180b400c04fd430c8", 2),
     ("6ba7-b8109dad-11d1-80b4-00c04fd430c8", 2), ("6ba7b810--9dad11d1-80b4-00c04fd430c8", 1),

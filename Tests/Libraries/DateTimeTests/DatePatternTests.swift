@@ -2,7 +2,7 @@ import DateTime
 import Testing
 
 @Suite struct DatePatternTests {
-  /// The expected texts are those of Java 17, with the era names of the root locale.
+  /// The expected strings come from Java 17, with the era names of the root locale.
   @Test(arguments: [
     ("y yy yyyy uuuu G", "2024 24 2024 2024 CE"), ("M MM MMM MMMM", "7 07 Jul July"),
     ("d dd D EEE EEEE", "3 03 185 Wed Wednesday"), ("H k K h a", "0 24 0 12 AM"),

@@ -2,7 +2,7 @@ import DateTime
 import Testing
 
 @Suite struct ISO8601Tests {
-  /// The normalized value, or nil unless the whole text is read.
+  /// Returns the normalized value, or nil unless the whole text parses.
   private func read(_ text: String, _ syntax: ISO8601) -> String? {
     var scanner = DateScanner(text)
     guard let fields = syntax.dateTime(&scanner), scanner.isAtEnd else { return nil }

@@ -35,7 +35,7 @@ import Testing
       let kind = zone.rules.kind(atUnixSeconds: moment)
       checkEqual("\(kind.abbreviation) \(kind.secondsEast)", due, "\(moment)")
     }
-    // 2024-03-31 02:30 does not exist, 2024-10-27 02:30 is there twice.
+    // 2024-03-31 02:30 is skipped by daylight saving time, and 2024-10-27 02:30 occurs twice.
     checkEqual(zone.rules.secondsEast(atLocalSeconds: 1_711_852_200), 3600, "spring")
     checkEqual(zone.rules.secondsEast(atLocalSeconds: 1_729_996_200), 3600, "autumn")
     checkEqual(TimeZoneTable.zone(named: "US/Eastern")?.name, "US/Eastern", "another name")

@@ -5,7 +5,7 @@ import Testing
 @Suite struct DigestTests {
   private static func hex(_ bytes: [UInt8]) -> String { Hexadecimal.text(of: bytes) }
 
-  /// RFC 1321, A.5, and the examples for FIPS 180-4.
+  /// Test vectors from RFC 1321, A.5, and the examples for FIPS 180-4.
   @Test(arguments: [
     (Digest.md5, "900150983cd24fb0d6963f7d28e17f72"),
     (Digest.sha1, "a9993e364706816aba3e25717850c26c9cd0d89d"),

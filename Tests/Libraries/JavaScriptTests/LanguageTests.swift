@@ -5,7 +5,7 @@ import Testing
 @testable import JavaScript
 
 @Suite struct LanguageTests {
-  /// A block of a script is one realm; a command answers with what it wrote and what it gave.
+  /// Each block runs in its own realm. A command's output is its printed text and its result.
   @Test(arguments: try GoldenScript.all()) func `scripts`(script: GoldenScript) throws {
     var realm = makeRealm()
     script.check(beforeBlock: { realm = makeRealm() }) { command in
@@ -40,7 +40,7 @@ import Testing
     text.withUnsafeBufferPointer { text in
       var parser = ScriptParser(text, stack: makeRealm().stack)
       #expect(throws: ScriptParser.Fault.self) { _ = try parser.parseScript() }
-      // All but the first, which begins the arguments of a call.
+      // Counts every parenthesis except the first, which opens a call's arguments.
       #expect(parser.arrowGroups.count == 14)
     }
   }

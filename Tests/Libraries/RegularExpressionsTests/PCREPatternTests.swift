@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct PCREPatternTests {
   /// A pattern, its flags, a subject, and the subject with each match in angle brackets. The result
-  /// is `invalid` or `unsupported` if the pattern is refused.
+  /// is `invalid` or `unsupported` if the pattern is rejected.
   typealias Row = (String, String, String, String)
 
   private func check(_ rows: [Row], _ dialect: PCREPattern.Dialect, matchesWhole: Bool = false) {

@@ -25,7 +25,7 @@ import Testing
         return "\(parts.joined()) on \(String(decoding: text, as: UTF8.self))"
       }
       guard let whole = found?.first ?? nil else { return nil }
-      // Groups lie within the match, but for what a lookaround saw.
+      // Capture groups are inside the match, except those captured in a lookaround.
       let isInside = (found ?? []).allSatisfy {
         $0.map { whole.lowerBound <= $0.lowerBound && $0.upperBound <= whole.upperBound } ?? true
       }
@@ -53,12 +53,12 @@ import Testing
     }
   }
 
-  /// Trying each place by itself would take the square of the text's length.
+  /// Trying each start position separately would take quadratic time.
   @Test func `the first match is found in one pass over the text`() throws {
     let text = scalars([UInt8](repeating: 32, count: 100_000) + Array("x  ".utf8))
     let expression = try RegularExpression(Array("\\s+$".utf8))
     #expect(try expression.firstMatch(in: text, from: 0) == [100_001..<100_003])
-    // The match that ends first is not the one that begins first.
+    // The match that ends first is not the leftmost match.
     let longer = try RegularExpression(Array("abcd|c".utf8))
     #expect(try longer.firstMatch(in: scalars(Array("abcabcd".utf8)), from: 3) == [3..<7])
     #expect(try longer.matches(in: scalars(Array("abcabcd".utf8))) == [[2..<3], [3..<7]])

@@ -3,8 +3,8 @@ import Storage
 import TestKit
 import Testing
 
-/// A small store with everything in it: two levels, range deletes, a log with entries, a manifest
-/// with edits.
+/// A small store with every feature: two levels, range deletes, a non-empty log and a manifest with
+/// edits.
 private struct SmallStore {
   let image: DiskImage
   let options: LSMTreeOptions
@@ -31,7 +31,8 @@ private struct SmallStore {
     image = try disk.image()
   }
 
-  /// What opening and reading everything gives on a damaged copy.
+  /// Opens and reads a copy in which `file` has the given bytes. Returns a failure message unless
+  /// the data is correct or the corruption is reported.
   func complaint(file: String, bytes: [UInt8]?) -> String? {
     var damaged = image
     damaged.files[file] = bytes.map { BlockedBytes($0) }
@@ -84,7 +85,7 @@ private struct SmallStore {
       if let complaint = store.complaint(file: file, bytes: nil), !isLog {
         complaints.append("\(file) missing: \(complaint)")
       }
-      // The end of a log that was cut is a torn tail, which is taken for writes that never were.
+      // Skip logs: a truncated log looks like a torn tail, whose writes are treated as never made.
       for size in 0..<content.count where !isLog {
         if let complaint = store.complaint(file: file, bytes: Array(content.bytes[..<size])) {
           complaints.append("\(file) cut to \(size): \(complaint)")

@@ -3,7 +3,7 @@ import Storage
 import TestKit
 import Testing
 
-/// A short mixed life whose every disk operation is numbered.
+/// A short mixed workload whose disk operations are numbered for fault injection.
 struct MixedWorkload {
   enum Step {
     case put(Int)
@@ -37,13 +37,15 @@ struct MixedWorkload {
   static func key(_ number: Int) -> [UInt8] { [UInt8(number), 7] }
 }
 
-/// A workload on a disk that goes wrong: what was acknowledged, what may be there besides.
+/// Runs a workload on a faulty disk, tracking acknowledged writes and writes that may also have
+/// survived.
 final class FaultyLife {
   let memory = MemoryDisk()
   let disk: FaultyDisk
   let workload: MixedWorkload
   private var model = TreeModel(rule: .newest)
-  /// What may be found after a crash, by sequence number; the oldest is durable.
+  /// The states that are valid after a crash, by sequence number. The oldest is the last durable
+  /// one.
   private var history: [(sequence: UInt64, model: TreeModel)] = []
   private(set) var errorCount = 0
 
@@ -53,8 +55,8 @@ final class FaultyLife {
     history = [(0, model)]
   }
 
-  /// Runs until the end or until the tree can't be opened any more.
-  /// - Returns: what went wrong; nil if all is well.
+  /// Runs the workload to the end, or until the tree can no longer be opened.
+  /// - Returns: a failure message, or nil on success.
   func run() -> String? {
     var tree = open()
     for (index, step) in workload.steps.enumerated() {
@@ -69,7 +71,8 @@ final class FaultyLife {
     return nil
   }
 
-  /// Loses power, repairs the disk, and compares what is left.
+  /// Simulates a power failure, clears the disk fault, and compares the recovered tree with the
+  /// valid states.
   func crash(tearing random: inout SeededRandom) -> String? {
     memory.crash(tearing: &random)
     disk.fault = nil
@@ -89,7 +92,8 @@ final class FaultyLife {
   private func open() -> LSMTree? {
     do throws(StorageError) {
       let tree = try LSMTree.open(on: disk, options: workload.options)
-      // Two refused writes may have had the same number: the content tells which one came back.
+      // Two failed writes may share a sequence number, so use the contents to identify which one
+      // was recovered.
       let found = pairs(tree)
       history = history.filter { $0.sequence == tree.lastSequence }
       model = (history.first { $0.model.all(at: 0) == found } ?? history.last)?.model ?? model
@@ -128,7 +132,7 @@ final class FaultyLife {
     } catch {
       errorCount += 1
       if next != model {
-        // Refused, but a crash may bring it back all the same, until the next success.
+        // A failed write may still reappear after a crash, until the next write succeeds.
         history.append((tree.lastSequence + 1, next))
       }
     }
@@ -144,7 +148,7 @@ final class FaultyLife {
 
   private func check(_ tree: LSMTree) -> String? {
     if let fault = tree.checkInvariants() { return fault }
-    // Reads go through the faulty disk too: an error is an answer, a wrong value is none.
+    // Reads also go through the faulty disk. They may fail, but must not return a wrong value.
     do throws(StorageError) {
       for key in stride(from: 0, to: 30, by: 7) {
         let found = try tree.get(MixedWorkload.key(key))
@@ -157,7 +161,7 @@ final class FaultyLife {
   private func pairs(_ tree: LSMTree) -> [Pair] { (try? allPairs(of: tree)) ?? [] }
 }
 
-/// All that a tree shows, forwards.
+/// Returns all key-value pairs of a tree from a forward scan.
 func allPairs(of tree: LSMTree) throws(StorageError) -> [Pair] {
   let iterator = try tree.iterator()
   var pairs: [Pair] = []

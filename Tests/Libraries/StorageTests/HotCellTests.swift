@@ -3,7 +3,7 @@ import Storage
 import TestKit
 import Testing
 
-/// A read of a cell that has many versions finds the winner without visiting all of them.
+/// Reading a cell that has many versions finds the winning version without visiting all of them.
 struct HotCellTests {
   private static func open() throws -> LSMTree {
     var options = LSMTreeOptions(name: "t")

@@ -4,9 +4,9 @@ import Testing
 
 @testable import Storage
 
-/// What opening a log finds after a clean end, a torn tail, and damage.
+/// Log recovery after a clean shutdown, a torn tail and corruption.
 @Suite struct LogRecoveryTests {
-  /// A log of some records on a disk, the first `durableCount` of them synced.
+  /// Writes `records` to a new log, and syncs the first `durableCount` of them.
   private static func log(
     on disk: MemoryDisk, records: [[UInt8]], durableCount: Int
   ) throws -> WriteAheadLog {
@@ -58,7 +58,8 @@ import Testing
       damaged.files[name] = BlockedBytes(changed)
       do {
         let (found, recovery) = try Self.records(on: MemoryDisk(damaged))
-        // Nothing later vouches for the last record: it may be a torn tail.
+        // No later record proves that the last one was durable, so it may be treated as a torn
+        // tail.
         #expect(offset >= lastStart && found == Array(records.prefix(5)) && recovery.cut != nil)
       } catch let error as StorageError {
         guard case .damaged(let file, _, _) = error else { throw error }
@@ -145,7 +146,7 @@ import Testing
     let end = log.endLSN
     try disk.remove(log.fileName)
     #expect(throws: StorageError.self) { try Self.records(on: disk) }
-    // The owner's snapshot reaches as far as the log did.
+    // Open as if the owner's snapshot covered the whole log.
     let (next, _) = try WriteAheadLog.open(on: disk, prefix: "log", from: end) { _, _ in }
     #expect(next.endLSN == end)
   }
@@ -173,7 +174,7 @@ import Testing
     image.files[log.fileName] = BlockedBytes(Array(bytes.dropLast(100)))
     let (found, recovery) = try Self.records(on: MemoryDisk(image))
     #expect(found == [[1]] && recovery.cut != nil)
-    // With a later record that knew it to be durable, it is damage, wherever the bad byte is.
+    // Once a later record proves it durable, a bad byte anywhere in the record is corruption.
     log.append([2])
     try log.sync()
     image = try disk.image()
@@ -219,7 +220,7 @@ import Testing
   }
 }
 
-/// A disk that has room for so many bytes.
+/// A disk with limited capacity.
 private final class SmallDisk: Disk {
   private let disk = MemoryDisk()
   private let sizeBytesMax: Int

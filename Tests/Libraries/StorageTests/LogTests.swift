@@ -3,7 +3,7 @@ import Storage
 import TestKit
 import Testing
 
-/// What opening a log gives: its payloads and what was cut off, or the error.
+/// The result of opening a log: its payloads and any truncated tail, or the error.
 private struct Opened {
   var payloads: [[UInt8]] = []
   var cut: LogRecovery.Cut?
@@ -63,7 +63,8 @@ private func record(_ number: Int) -> [UInt8] {
     }
   }
 
-  /// Records 0, 1 and 2 in one segment, each synced; what was known of the last one differs.
+  /// Writes and syncs records 0, 1 and 2 in one segment. If `marked` is set, a final mark proves
+  /// that the last one is durable.
   private func log(marked: Bool) throws -> (image: DiskImage, file: String) {
     let disk = MemoryDisk()
     let log = try openLog(disk)
@@ -81,7 +82,7 @@ private func record(_ number: Int) -> [UInt8] {
   ) throws {
     let (image, file) = try log(marked: marked)
     let bytes = image.files[file]?.bytes ?? []
-    // Header, then records of 12 + 5, 12 + 6 and 12 + 7 bytes, then the mark.
+    // The segment has a header, records of 12 + 5, 12 + 6 and 12 + 7 bytes, and then the mark.
     let ends = [24, 41, 59, 78]
     var complaints: [String] = []
     for place in bytes.indices {

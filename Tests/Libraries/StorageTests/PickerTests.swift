@@ -2,7 +2,8 @@ import EngineAPI
 import Storage
 import Testing
 
-/// A table as pickers see it: `level:number first–last size`.
+/// Builds the summary of an SSTable for the compaction pickers, from its level, number, key range
+/// and size.
 private func table(
   _ level: Int, _ number: UInt64, _ first: UInt8, _ last: UInt8, _ size: Int, time: Int64 = 0
 ) -> TableSummary {
@@ -16,13 +17,13 @@ private func table(
   return TableSummary(number: number, level: level, sizeBytes: size, properties: properties)
 }
 
-/// A situation and what should be merged in it.
+/// A set of tables and the compaction expected for it.
 struct PickerCase: CustomTestStringConvertible, Sendable {
   var testDescription: String
   var levels: [[TableSummary]]
   var strategy: CompactionStrategy
   var rule = MergeRule.newest
-  /// Numbers of the inputs; nil if nothing is due.
+  /// The numbers of the expected input tables, or nil if no compaction is needed.
   var inputs: [UInt64]?
   var outputLevel = 0
   var isMove = false

@@ -2,14 +2,14 @@ import EngineAPI
 import Storage
 import TestKit
 
-/// Runs a list of operations on a tree and on its model, and compares them all the way.
+/// Runs a list of operations on a tree and on its model, and compares them throughout.
 final class TreeLife {
   private let disk = MemoryDisk()
   private let clock = VirtualClock(startMilliseconds: 1_000)
   private var configuration = TreeConfiguration(seed: 0)
   private var tree: LSMTree
   private var model: TreeModel
-  /// Models after each batch that a crash may fall back to, the oldest the durable one.
+  /// The model after each batch that a crash may roll back to. The oldest is the last durable one.
   private var history: [(sequence: UInt64, model: TreeModel)]
   private var views: [(view: ReadView, model: TreeModel)] = []
   private var timestamp: Int64 = 0
@@ -21,7 +21,7 @@ final class TreeLife {
     history = [(0, model)]
   }
 
-  /// - Returns: what went wrong; nil if all is well.
+  /// - Returns: a failure message, or nil on success.
   static func run(_ operations: [TreeOperation]) throws -> String? {
     let life = try TreeLife()
     for (index, operation) in operations.enumerated() {
@@ -85,7 +85,7 @@ final class TreeLife {
     return tree.checkInvariants()
   }
 
-  // Writes
+  // MARK: - Writes
 
   private var isCell: Bool { configuration.options.mergeRule == .cell }
 
@@ -94,7 +94,8 @@ final class TreeLife {
     return configuration.hasWildTimestamps ? Int64(random.below(40)) - 20 : timestamp
   }
 
-  /// Wild tombstones are dated so late that none is ever dropped.
+  /// With out-of-order timestamps, tombstones get the latest possible deletion time so that none is
+  /// ever purged.
   private var deletionTime: Int64 { configuration.hasWildTimestamps ? .max : now }
 
   private func cell(_ value: [UInt8], lifetime: Int64?) -> [UInt8] {
@@ -104,7 +105,8 @@ final class TreeLife {
       kind, timestamp: nextTimestamp(), flags: UInt8(value.count % 64), value: value)
   }
 
-  /// A wild cell that expires could be dropped as a tombstone before an older one comes.
+  /// With out-of-order timestamps, cells never expire, since an expired cell could be purged before
+  /// an older write arrives.
   private func expiry(_ lifetime: Int64) -> Int64 {
     configuration.hasWildTimestamps ? .max - lifetime : now + lifetime
   }
@@ -170,10 +172,10 @@ final class TreeLife {
     if receipt.isDurable { settle() }
   }
 
-  /// All so far is durable.
+  /// Records that all writes so far are durable.
   private func settle() { history = [(tree.lastSequence, model)] }
 
-  // Restarts
+  // MARK: - Restarts
 
   private func restart(_ operation: TreeOperation) throws -> String? {
     views = []
@@ -193,12 +195,12 @@ final class TreeLife {
         + "\(history.map(\.sequence))"
     }
     model = survivor.model
-    // What was brought back is in the log, and stays there.
+    // The recovered writes are in the log, so they are now durable.
     settle()
     return try checkScan(model, nil, nil, nil, true)
   }
 
-  // Checks
+  // MARK: - Checks
 
   private func checkAll() throws -> String? {
     if let fault = tree.checkInvariants() { return fault }
@@ -257,7 +259,7 @@ final class TreeLife {
     return pairs
   }
 
-  /// Moves an iterator to and fro while the tree is written to.
+  /// Seeks and steps an iterator in both directions while the tree is written to.
   private func checkWander(_ seed: UInt64) throws -> String? {
     var random = SeededRandom(seed: seed)
     let wanted = model.all(at: now)

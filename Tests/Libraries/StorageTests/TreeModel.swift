@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// What a tree ought to hold: the plainest ordered map, by both merge rules.
+/// The expected contents of a tree: a simple ordered map that supports both merge rules.
 struct TreeModel: Equatable {
   struct Cover: Equatable {
     var start: [UInt8]
@@ -10,7 +10,8 @@ struct TreeModel: Equatable {
   }
 
   let rule: MergeRule
-  /// Newest: value with its end. Cells: the greatest cell.
+  /// The winning entry for each key: the newest value and its expiry, or the greatest cell,
+  /// depending on the merge rule.
   private(set) var entries: [[UInt8]: Entry] = [:]
   private(set) var covers: [Cover] = []
 
@@ -48,7 +49,7 @@ struct TreeModel: Equatable {
     return isCovered ? nil : entry.value
   }
 
-  /// All that is there, in order.
+  /// Returns the live pairs within the bounds, in key order.
   func all(at now: Int64, from lower: [UInt8]? = nil, to upper: [UInt8]? = nil) -> [Pair] {
     entries.keys.filter { key in
       !(lower.map { key.lexicographicallyPrecedes($0) } ?? false)
@@ -63,7 +64,7 @@ struct TreeModel: Equatable {
   }
 }
 
-/// A key and its value, as a scan shows them.
+/// A key and its value, as returned by a scan.
 struct Pair: Equatable {
   var key: [UInt8]
   var value: [UInt8]

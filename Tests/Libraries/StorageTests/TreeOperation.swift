@@ -2,7 +2,7 @@ import EngineAPI
 import Storage
 import TestKit
 
-/// One step of a random life of an LSM tree.
+/// One operation in a randomized test of an LSM tree.
 enum TreeOperation {
   case configure(seed: UInt64)
   case put(key: [UInt8], value: Fill)
@@ -61,7 +61,8 @@ enum TreeOperation {
     [.configure(seed: random.next())] + (0..<count).map { _ in TreeOperation.random(&random) }
   }
 
-  /// Few enough that they meet again, of different lengths, some the beginning of others.
+  /// Generates a key from a small set, so that keys repeat. Lengths vary, and some keys are
+  /// prefixes of others.
   static func key(_ random: inout SeededRandom) -> [UInt8] {
     switch random.below(12) {
     case 0: []
@@ -77,7 +78,7 @@ enum TreeOperation {
   }
 }
 
-/// A value that is short to print.
+/// A test value with a compact description.
 struct Fill: CustomStringConvertible {
   var byte: UInt8
   var count: Int
@@ -86,10 +87,10 @@ struct Fill: CustomStringConvertible {
   var description: String { "\(count) × \(byte)" }
 }
 
-/// What a random tree is opened with.
+/// Randomly chosen options for opening a tree.
 struct TreeConfiguration {
   var options: LSMTreeOptions
-  /// Whether timestamps of cells may go back; then tombstones are never old enough to be dropped.
+  /// Whether cell timestamps may decrease. If so, tombstones are never old enough to be purged.
   var hasWildTimestamps: Bool
 
   init(seed: UInt64) {

@@ -4,7 +4,7 @@ import Storage
 import TestKit
 import Testing
 
-/// A tree with two levels, a compaction under way and unsynced writes, to look at.
+/// The tree shown by the view tests. It has two levels, a running compaction and unsynced writes.
 private struct ViewSubject {
   let tree: LSMTree
 
@@ -38,7 +38,7 @@ private struct ViewSubject {
     for number in 0..<10 { try tree.put(Array("k\(300 + number)".utf8), [1, 2, 3]) }
   }
 
-  /// What a command of the script shows.
+  /// Returns the figure for a script command.
   func figure(_ command: String) throws -> Figure? {
     let words = command.split(separator: " ").map(String.init)
     let argument = words.count > 1 ? Array(words[1].utf8) : []

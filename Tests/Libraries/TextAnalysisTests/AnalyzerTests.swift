@@ -4,7 +4,7 @@ import Testing
 import TextAnalysis
 
 @Suite struct AnalyzerTests {
-  /// Words by Unicode's boundaries, as Lucene's standard tokenizer gives them.
+  /// Texts with the words that Lucene's standard tokenizer finds using Unicode word boundaries.
   private static let wordRows: [(text: String, words: String)] = [
     ("The quick brown fox.", "The|quick|brown|fox"),
     ("L'été, at 3.50 € or 1,000", "L'été|at|3.50|or|1,000"),

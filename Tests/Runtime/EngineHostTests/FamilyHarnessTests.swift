@@ -2,7 +2,7 @@ import EngineAPI
 import TestKit
 import Testing
 
-/// What the frame gives to any engine, on the smallest one.
+/// Tests the features that the host provides to every engine, using a minimal one.
 @Suite struct FamilyHarnessTests {
   private static let workload = Workload(
     family: "tally", setup: ["add a 1"], questions: ["list"],

@@ -1,8 +1,8 @@
 import EngineAPI
 import Storage
 
-/// The smallest family: numbers by name, each change a record of the log, as it was typed.
-/// Sessions, `\undo`, `\crash`, views, help and completion come from the frame.
+/// A minimal family that stores numbers by name and logs each change as typed. The host provides
+/// sessions, `\undo`, `\crash`, views, help and completion.
 let tallyFamily = Family(
   FamilyNames("tally"), system: "Tally 1", summary: "numbers by name", manual: { tallyManual },
   open: { (environment) throws(EngineError) in try TallyEngine(environment) })
@@ -40,7 +40,7 @@ private final class TallyEngine: Engine {
     String(decoding: text, as: UTF8.self).split { " ;\n".contains($0) }.map(String.init)
   }
 
-  /// A change is on the disk before anybody sees it.
+  /// Runs a command. A change is synced to disk before it becomes visible.
   func run(_ words: [String]) throws(EngineError) -> Outcome {
     if words == ["list"] {
       return .reply(

@@ -8,7 +8,7 @@ import Testing
 
 @testable import Workbench
 
-/// What the workbench has to do with its clients.
+/// How the workbench interacts with connected clients: faults, copies, undo and restarts.
 struct ClientTests {
   @Test func aFaultHappensOnce() {
     let harness = Harness([keyValueFamily])

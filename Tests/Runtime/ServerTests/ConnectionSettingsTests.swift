@@ -7,7 +7,8 @@ import Testing
 @testable import MongoWire
 @testable import RemoteClient
 
-/// Each option and variable of an address is applied, or is an error before anything is sent.
+/// Each connection option and environment variable is either applied or rejected before anything is
+/// sent.
 struct ConnectionSettingsTests {
   private static let files = [
     "/home/.pg_service.conf": """

@@ -17,7 +17,7 @@ import SearchFamily
 import StreamFamily
 import WideColumnFamily
 
-/// Every wire protocol, in the program's order.
+/// Every wire protocol, in the order in which the program lists them.
 let wireProtocols = [
   postgresWire, mongoWire, respWire, cqlWire, boltWire, httpWire, kafkaWire, amqpWire,
 ]

@@ -10,7 +10,7 @@ import Testing
 @testable import Shell
 @testable import Workbench
 
-/// `\connect`: real servers behind the prompt.
+/// Tests `\connect`, which attaches the prompt to an external server.
 struct ServerTests {
   @Test(arguments: try GoldenScript.all(in: "Scripts/Servers"))
   func `a server answers as its scripts say`(script: GoldenScript) {
@@ -51,7 +51,7 @@ struct ServerTests {
     #expect(address.options == ["tls": "true"])
   }
 
-  /// The example of RFC 7677.
+  /// Uses the example exchange from RFC 7677.
   @Test func `SCRAM proves a password, and refuses a server that does not know it`() throws {
     var scram = SCRAM(.sha256, user: "user", password: "pencil", nonce: "rOprNGfwEbeRWgbNEkqO")
     let nonce = "rOprNGfwEbeRWgbNEkqO%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0"

@@ -1,22 +1,23 @@
 import Foundation
 
-/// The statements of PostgreSQL's regression tests, from the conformance cases beside the checkout.
+/// The statements of PostgreSQL's regression tests, read from the conformance cases next to the
+/// checkout.
 public enum SQLCorpus {
-  /// One statement of a file, and where it stands.
+  /// One statement and its source location.
   public struct Record: Sendable {
-    /// `cte/pg_with_01.slt:12`.
+    /// The file and line, such as `cte/pg_with_01.slt:12`.
     public var place: String
-    /// `statement error (42601)`.
+    /// The record's header line, such as `statement error (42601)`.
     public var header: String
     public var sql: String
-    /// What PostgreSQL said, if the statement fails.
+    /// PostgreSQL's error message, if the statement fails.
     public var message: String
   }
 
-  /// nil if the cases are not there.
+  /// All records, or nil if the conformance cases are not installed.
   public static let records: [Record]? = root.map(read)
 
-  /// The statements file by file, each file in its order: one follows from those before it.
+  /// The statements grouped by file and in file order, since each depends on those before it.
   public static let scripts: [[String]]? = records.map { records in
     var scripts: [[String]] = []
     var file: Substring = ""

@@ -4,12 +4,12 @@ import Rendering
 
 /// Tests the conclusions of views in random states, by running each experiment on a copy.
 public final class ClaimProperty {
-  /// What became of the claims, by view.
+  /// Counts of one view's claims, by kind.
   public struct Count {
     public var shownCount = 0
     public var ruleCount = 0
     public var observationCount = 0
-    /// The view only listed.
+    /// How often the view made no claim.
     public var silentCount = 0
   }
 
@@ -24,16 +24,16 @@ public final class ClaimProperty {
     self.workload = workload
   }
 
-  /// Draws a run that leads into some state.
+  /// Generates steps that lead to a random state.
   public func steps(_ random: inout SeededRandom) -> [ReplayProperty.Step] {
     property.steps(&random, countMax: 40)
   }
 
-  /// Brings a host into a state and tries what every view says there.
-  /// - Returns: the first claim that its experiment refutes; nil if there is none.
+  /// Runs the steps on a host, then tests every view's claim in the resulting state.
+  /// - Returns: the first claim that its experiment refutes, or nil if there is none.
   public func complaint(about steps: [ReplayProperty.Step]) throws -> String? {
     let host = try property.host(after: steps).host
-    // Which argument a view gets follows from the state, so that a shrunk run asks the same.
+    // Seed from the steps, so that rerunning a shrunk case passes the same arguments to each view.
     var random = SeededRandom(seed: UInt64(steps.count))
     for conversation in host.hostedSessions {
       guard let why = conversation.session.why() else { continue }
@@ -48,7 +48,7 @@ public final class ClaimProperty {
       do throws(EngineError) {
         snapshot = try host.engine.snapshot(of: topic.name, arguments: arguments)
       } catch {
-        // A view may want more than can be offered.
+        // A view may require arguments that cannot be generated, so only internal errors count.
         if error.code == "XX000" { throw error }
         continue
       }

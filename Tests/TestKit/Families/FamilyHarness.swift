@@ -4,9 +4,9 @@ import Foundation
 import Rendering
 import Testing
 
-/// Any family under test: a host over a disk in memory, driven by lines.
+/// A test harness for any family: a host on an in-memory disk, driven by lines of input.
 ///
-/// A new engine has nothing of this to write; its tests are scripts, pages of its manual and a
+/// A new engine needs no harness of its own. Its tests are golden scripts, manual pages and a
 /// ``Workload``:
 ///
 ///     let harness = try FamilyHarness(.queue)
@@ -15,28 +15,29 @@ import Testing
 ///     try FamilyHarness.checkReplays(.queue, workload, seeds: 25)
 ///     try FamilyHarness.checkFaults(.queue, workload)
 ///
-/// | line | does |
+/// | Line | Effect |
 /// | --- | --- |
-/// | `get a` | a statement in the session `main` |
-/// | `B: get a` | one in the session `B`, opened if need be |
-/// | `\advance 500` | lets 500 ms pass |
-/// | `\crash`, `\restart`, `\undo`, `\redo` | what the shell's commands of these names do |
-/// | `\checkpoint`, `\flush`, `\compact` | housekeeping |
-/// | `\why`, `\view TOPIC …`, `\recovery` | what can be seen |
-/// | `\prove` | tries what the last of these said |
-/// | `\close B` | ends a session |
+/// | `get a` | runs a statement in the session `main` |
+/// | `B: get a` | runs it in the session `B`, which is opened if necessary |
+/// | `\advance 500` | advances the clock by 500 ms |
+/// | `\crash`, `\restart`, `\undo`, `\redo` | same as the shell commands |
+/// | `\checkpoint`, `\flush`, `\compact` | runs a maintenance task |
+/// | `\why`, `\view TOPIC …`, `\recovery` | shows a view |
+/// | `\prove` | tests the claim of the last view |
+/// | `\close B` | closes a session |
 /// | `\width 40` | truncates results at 40 columns until the next reset; by default none is |
 ///
-/// An answer is what a terminal shows, then what else has happened, labelled with its session.
+/// A line's output is its terminal text, followed by any other events, each labeled with its
+/// session.
 public final class FamilyHarness {
   public let family: Family
   public private(set) var host: EngineHost
   private let clock = VirtualClock()
   private var renderer = Renderer.unlimited()
   private var last: HostedSession?
-  /// Looks again at what was looked at last.
+  /// Recomputes the most recently shown view.
   private var look: (() throws(EngineError) -> (any Snapshot)?)?
-  /// Whether the last line ended because the disk refused something.
+  /// Whether the last line failed with a disk error.
   private var wasRefused = false
 
   public init(_ family: Family, disk: any Disk = MemoryDisk()) throws {
@@ -47,13 +48,13 @@ public final class FamilyHarness {
     host = try EngineHost(recipe, disk: disk)
   }
 
-  /// Empties everything.
+  /// Resets the host to an empty state.
   public func reset() throws {
     renderer = .unlimited()
     try host.reset()
   }
 
-  /// Runs a line and answers with its text.
+  /// Runs a line and returns its output.
   public func run(_ line: String) -> String {
     let output = TextBuffer()
     wasRefused = false
@@ -91,7 +92,7 @@ public final class FamilyHarness {
 
   private func runCommand(_ words: [String], to output: any TextOutput) throws(EngineError) {
     let rest = Array(words.dropFirst())
-    // The session of the last statement is gone with its engine.
+    // These commands replace the engine, which invalidates the last statement's session.
     if let word = words.first, ["crash", "restart", "undo", "redo"].contains(word) { last = nil }
     switch words.first {
     case "advance":
@@ -158,9 +159,10 @@ public final class FamilyHarness {
   }
 }
 
-/// What every family must hold, as one call each.
+/// Checks that every family must pass.
 extension FamilyHarness {
-  /// Every example of the manual answers as its page says; a page's examples follow each other.
+  /// Checks that every example in the manual produces its documented output. A page's examples run
+  /// in sequence.
   public func checkManual(sourceLocation: SourceLocation = #_sourceLocation) throws {
     for page in family.manual().pages {
       try reset()
@@ -174,7 +176,7 @@ extension FamilyHarness {
     }
   }
 
-  /// The same statements over the same image give the same state.
+  /// Checks that replaying the same statements on the same image gives the same state.
   public static func checkReplays(
     _ family: Family, _ workload: Workload, seeds: Int,
     sourceLocation: SourceLocation = #_sourceLocation
@@ -185,9 +187,9 @@ extension FamilyHarness {
       generate: { property.steps(&$0, countMax: 60) }, holds: property.complaint(about:))
   }
 
-  /// Nothing acknowledged is lost and nothing is half there, whichever operation of the disk fails
-  /// and wherever the power goes.
-  /// - Returns: how many faults and crash points there were.
+  /// Checks that no acknowledged write is lost or partially applied, after a failure of any disk
+  /// operation or a crash at any point.
+  /// - Returns: the number of faults and crash points tested.
   @discardableResult public static func checkFaults(
     _ family: Family, _ workload: Workload, seed: UInt64 = 1, oneIn stride: Int = 1,
     postponesWork: Bool = false,

@@ -1,30 +1,31 @@
 import EngineAPI
 import Foundation
 
-/// Kills a program in the middle of its work, again and again, and looks at what is left.
+/// Repeatedly kills a program in the middle of its work, and checks the data that survives.
 ///
-///     victim:     open folder ─ statements ─► answers … killed ─ open again ─► questions
-///     reference:  a copy of it ─ the same statements, never killed ──────────► the same answers
+///     victim:     open folder ─ statements ─► responses … killed ─ reopen ─► queries
+///     reference:  a copy of it ─ the same statements, never killed ────────► the same results
 ///
-/// What was answered must be there. Of what was sent and not answered a first part may be there,
-/// each statement whole or not at all.
+/// Acknowledged statements must survive. A prefix of the unacknowledged ones may also survive, each
+/// applied atomically.
 public struct KillLoop {
-  /// How far a loop came.
+  /// The outcome of a run.
   public struct Report {
-    /// What went wrong first; nil if nothing did.
+    /// The first failure, or nil if there was none.
     public var complaint: String?
     public var killCount = 0
     public var acknowledgedCount = 0
   }
 
-  /// No more statements than this go into one life.
+  /// The maximum number of statements sent to one process.
   private static let statementCountMax = 2_000
 
   private let program: URL
   private let workload: Workload
   private let folder: URL
 
-  /// - Parameter folder: is made, and removed after a run without a complaint.
+  /// - Parameter folder: the data directory. It is created, and then removed after a successful
+  ///   run.
   public init(_ program: URL, _ workload: Workload, folder: URL) {
     self.program = program
     self.workload = workload
@@ -40,9 +41,10 @@ public struct KillLoop {
     let copy = folder.appendingPathExtension("copy")
     defer { try? FileManager.default.removeItem(at: copy) }
     while report.killCount < killCount {
-      // What a statement without an answer leaves may be out of sight: a number that was drawn.
+      // Recopy each time, since an unacknowledged statement may leave hidden state, such as a
+      // consumed sequence value.
       try? FileManager.default.removeItem(at: copy)
-      // A family that has been asked nothing may have no folder yet.
+      // A family that has run no statement may have no folder yet.
       if FileManager.default.fileExists(atPath: folder.path) {
         try FileManager.default.copyItem(at: folder, to: copy)
       }
@@ -61,7 +63,7 @@ public struct KillLoop {
     return report
   }
 
-  /// What one process was sent until it was killed.
+  /// The statements sent to one process before it was killed.
   private struct Life {
     var sent: [String] = []
     var answeredCount = 0
@@ -72,9 +74,11 @@ public struct KillLoop {
     let victim = try PipeClient(program, family: workload.family, folder: folder)
     defer { victim.end() }
     _ = try victim.ask(workload.preamble)
-    // How many statements wait for their answers: one as people type, many as programs do.
+    // The number of unacknowledged statements allowed: one for interactive use, or many for
+    // pipelining.
     let windowMax = Gen.oneOf(&random, [1, 1, 10, 50])
-    // Counted in answers, so that a life holds work on a slow machine and with a slow disk, too.
+    // Schedule the kill by response count rather than time, so that work is done even on a slow
+    // machine or disk.
     let wantedCount = Gen.oneOf(&random, [0, 3, 30, 100])
     let delay = Double(random.below(1000)) / 100_000
     var isDoomed = false
@@ -89,7 +93,7 @@ public struct KillLoop {
           try victim.send(life.sent[life.sent.count - 1])
         }
       } catch {
-        // The process is gone; what it had answered before is still to be read.
+        // The process has exited, but its earlier responses must still be read.
       }
       let answers = victim.receive()
       if answers.isEmpty { return life }
@@ -101,7 +105,7 @@ public struct KillLoop {
     return life
   }
 
-  /// One that is done whole or not at all.
+  /// Generates a statement that is applied atomically.
   private func statement(_ random: inout SeededRandom) -> String {
     while true {
       let statement = workload.statement(&random)
@@ -109,7 +113,8 @@ public struct KillLoop {
     }
   }
 
-  /// The first question that is answered otherwise than elsewhere, with its answer; nil if none is.
+  /// Returns the index and result of the first query whose result differs from `found`, or nil if
+  /// there is none.
   private func firstDifference(
     _ client: PipeClient, _ questions: [String], _ found: [String]
   ) throws -> (place: Int, due: String)? {
@@ -120,7 +125,7 @@ public struct KillLoop {
     return nil
   }
 
-  /// Two texts from shortly before the place where they part.
+  /// Returns excerpts of two strings, starting shortly before their first difference.
   private static func different(_ one: String, _ other: String) -> (String, String) {
     let sameCount = zip(one, other).prefix { $0 == $1 }.count
     func part(_ text: String) -> String {
@@ -129,8 +134,8 @@ public struct KillLoop {
     return (part(one), part(other))
   }
 
-  /// Opens the folder again and compares with the reference, which does what was answered, and then
-  /// of the rest as much as makes it the same.
+  /// Reopens the folder and compares it with the reference, which runs the acknowledged statements
+  /// and then as many unacknowledged ones as are needed to match.
   private func complaint(after life: Life, _ reference: PipeClient) throws -> String? {
     let opened = try PipeClient(program, family: workload.family, folder: folder)
     let found: [String]
@@ -140,7 +145,7 @@ public struct KillLoop {
     opened.end()
     _ = try reference.ask(Array(life.sent[..<life.answeredCount]))
     let questions = workload.preamble + workload.questions
-    // How far the answers are the same after each statement that may have been done.
+    // Tracks the closest match among the possible prefixes, for the failure message.
     var nearest = (place: -1, due: "", doneCount: 0)
     for doneCount in 0...life.sent.count - life.answeredCount {
       if doneCount > 0 { _ = try reference.ask([life.sent[life.answeredCount + doneCount - 1]]) }

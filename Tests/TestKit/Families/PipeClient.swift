@@ -1,7 +1,7 @@
 import EngineAPI
 import Foundation
 
-/// `loupe pipe` as a process of its own, asked line by line.
+/// A client that runs `loupe pipe` as a child process and exchanges lines with it.
 final class PipeClient {
   private let process = Process()
   private let input = Pipe()
@@ -10,7 +10,7 @@ final class PipeClient {
   private var received: [UInt8] = []
   private var requestCount = 0
 
-  /// - Parameter folder: where it keeps its data; nil for in memory.
+  /// - Parameter folder: the data directory, or nil to keep data in memory.
   init(_ program: URL, family: String, folder: URL?) throws {
     self.family = family
     process.executableURL = program
@@ -19,13 +19,13 @@ final class PipeClient {
     process.standardInput = input
     process.standardOutput = output
     process.standardError = FileHandle.nullDevice
-    // Whoever writes to a process that was killed is told by an error, not by a signal.
+    // Make a write to a killed process fail with an error instead of SIGPIPE.
     signal(SIGPIPE, SIG_IGN)
     try process.run()
   }
 
-  /// Sends a statement, or a command of the workbench.
-  /// - Throws: when the process is gone.
+  /// Sends a statement or a workbench command.
+  /// - Throws: if the process has exited.
   func send(_ text: String) throws {
     requestCount += 1
     var line: [UInt8] = []
@@ -38,8 +38,8 @@ final class PipeClient {
     try input.fileHandleForWriting.write(contentsOf: Data(line))
   }
 
-  /// The answers that are there, without their numbers; waits for one.
-  /// - Returns: none once the process has ended.
+  /// Returns the available responses without their IDs, waiting for at least one.
+  /// - Returns: an empty array once the process has exited.
   func receive() -> [String] {
     while true {
       let data = output.fileHandleForReading.availableData
@@ -54,7 +54,7 @@ final class PipeClient {
     }
   }
 
-  /// Sends statements and waits for all their answers.
+  /// Sends statements and waits for all their responses.
   func ask(_ texts: [String]) throws -> [String] {
     var answers: [String] = []
     for text in texts {
@@ -69,10 +69,10 @@ final class PipeClient {
     return answers
   }
 
-  /// The process ended where it should have answered.
+  /// The process exited before it responded.
   struct Gone: Error { var text: String }
 
-  /// Kills the process, as a power cut would as far as the file system's cache is not concerned.
+  /// Sends SIGKILL after a delay. Unlike a power failure, this preserves the OS page cache.
   func kill(after seconds: Double) {
     let victim = process
     DispatchQueue.global().asyncAfter(deadline: .now() + seconds) {
@@ -80,8 +80,8 @@ final class PipeClient {
     }
   }
 
-  /// Ends the input and waits for the process.
-  /// - Returns: its status.
+  /// Closes the process's input and waits for it to exit.
+  /// - Returns: its exit status.
   @discardableResult func end() -> Int32 {
     try? input.fileHandleForWriting.close()
     while !receive().isEmpty {}

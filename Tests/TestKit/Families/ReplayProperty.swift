@@ -2,13 +2,13 @@ import EngineAPI
 import EngineHost
 import Rendering
 
-/// The same statements over the same image of a disk give the same state: what `\undo`, `\rewind`,
-/// `\fork` and replicas stand on.
+/// Checks that replaying the same statements on the same disk image gives the same state. `\undo`,
+/// `\rewind`, `\fork` and replicas depend on this.
 ///
-///     host:   statements ─ image ─ statements ─ flush ─ image ─ statements ─► answers
-///     copy:                                             image ─ statements ─► the same answers
+///     host:   statements ─ image ─ statements ─ flush ─ image ─ statements ─► results
+///     copy:                                             image ─ statements ─► the same results
 public struct ReplayProperty {
-  /// Something done to a host.
+  /// One action on a host.
   public enum Step: CustomStringConvertible, Sendable {
     case statement(session: String, String)
     case clock(milliseconds: Int64)
@@ -36,10 +36,10 @@ public struct ReplayProperty {
     self.workload = workload
   }
 
-  /// The main session does as much as the others together.
+  /// Weights the main session to run as many statements as the others combined.
   private let sessions = [String](repeating: HostedSession.mainName, count: 3)
 
-  /// Draws a run.
+  /// Generates a random sequence of steps.
   public func steps(_ random: inout SeededRandom, countMax: Int) -> [Step] {
     (0..<1 + random.below(countMax)).map { _ in
       switch random.below(40) {
@@ -57,7 +57,7 @@ public struct ReplayProperty {
     }
   }
 
-  /// A host in which steps have been run.
+  /// Returns a new host on which `steps` have been run.
   func host(after steps: [Step]) throws -> (host: EngineHost, recipe: EngineHost.Recipe) {
     let clock = VirtualClock()
     let recipe = EngineHost.Recipe(
@@ -70,8 +70,8 @@ public struct ReplayProperty {
     return (host, recipe)
   }
 
-  /// Runs steps, builds the same state from the journal, and compares.
-  /// - Returns: the first difference; nil if there is none.
+  /// Runs the steps, rebuilds the state from the journal, and compares the two.
+  /// - Returns: the first difference, or nil if there is none.
   public func complaint(about steps: [Step]) throws -> String? {
     let (host, recipe) = try host(after: steps)
     let copy = try host.copied(as: recipe)
@@ -98,7 +98,7 @@ public struct ReplayProperty {
     _ = host.takeEvents()
   }
 
-  /// What a session is answered, as text; a session that waits gives up first.
+  /// Runs a statement and returns its output. A session's pending wait is canceled first.
   private func answer(_ text: String, _ host: EngineHost, _ session: String) -> String {
     let output = TextBuffer()
     do throws(EngineError) {

@@ -2,19 +2,20 @@ import EngineAPI
 import EngineHost
 import Testing
 
-/// What an engine should hold, as a plain value.
-/// See ``FamilyHarness/checkModel(_:_:seeds:steps:)``.
+/// A value-type model of an engine's expected contents. See
+/// ``FamilyHarness/checkModel(_:_:seeds:steps:)``.
 public protocol UndoableModel {
-  /// Statements that bring an empty engine to the model's first state.
+  /// Statements that bring an empty engine to the model's initial state.
   var setup: [String] { get }
   /// Lists of lines that must leave the data as it is: restarts, crashes, checkpoints.
   var maintenance: [[String]] { get }
 
-  /// Draws a change, applies it to the model, and returns the line that applies it to the engine.
+  /// Generates a change, applies it to the model, and returns the line that applies it to the
+  /// engine.
   mutating func change(_ random: inout SeededRandom) -> String
 
   /// Compares the engine with the model, and checks the invariants of its structures.
-  /// - Returns: what is wrong; nil if nothing is.
+  /// - Returns: the first violation, or nil if there is none.
   func complaint(about harness: FamilyHarness) throws -> String?
 }
 

@@ -1,23 +1,23 @@
 import EngineAPI
 
-/// What a family is driven with, whatever the test: statements that mix its features, and questions
-/// whose answers tell all that it holds.
+/// A family's workload for all generic tests: statements that mix its features, and queries that
+/// together read all of its data.
 public struct Workload: Sendable {
-  /// As routes and `--family` name it.
+  /// The family's name, as used in routes and `--family`.
   public var family: String
-  /// Run once, on an empty family.
+  /// Statements that run once, on an empty database.
   public var setup: [String]
-  /// Run in each new session.
+  /// Statements that run in each new session.
   public var preamble: [String]
-  /// Draws a statement whose outcome follows from those before it.
+  /// Generates a statement whose outcome depends only on earlier statements.
   public var statement: @Sendable (inout SeededRandom) -> String
-  /// Draws a statement whose outcome also depends on time or on the family's own randomness.
+  /// Generates a statement whose outcome also depends on time or on the engine's randomness.
   public var chance: @Sendable (inout SeededRandom) -> String
-  /// Tells statements that commit several times, so that a kill may leave a part of one.
+  /// Whether a statement commits several times, so that a kill may leave it partially applied.
   public var isDoneInParts: @Sendable (String) -> Bool
-  /// Asked in one session, in this order; they change nothing.
+  /// Read-only queries that run in order in one session.
   public var questions: [String]
-  /// What a view may be asked for, place by place, where the engine has nothing to offer.
+  /// Candidate arguments for each view, by position. They replace the engine's own suggestions.
   public var arguments: [String: [[String]]]
 
   public init(

@@ -1,19 +1,18 @@
 import EngineAPI
 
-/// Plays a workload against a disk that goes wrong, at every place where it can.
+/// Runs a workload against a faulty disk, injecting a fault at every possible point.
 ///
 ///     clean run:   state 0 ─ line ─► state 1 ─ line ─► state 2 …
-///     under fault: line, line, refused ✗ ─ power cut ─ reopen ─► must be state 2, or state 3
+///     under fault: line, line, failed ✗ ─ crash ─ reopen ─► must be state 2 or state 3
 ///
-/// What was acknowledged must be there after the power cut; of the one line that was refused, all
-/// or nothing. What a state is, the family says: for a family with transactions, what has been
-/// committed.
+/// Acknowledged lines must survive the crash, and the failed line must be applied fully or not at
+/// all. The family defines a state: for one with transactions, it is the committed data.
 public struct FaultLoop<Contents: Equatable> {
-  /// One engine over one disk.
+  /// One engine on one disk.
   public struct Trial {
-    /// Runs a line and answers as a terminal shows it.
+    /// Runs a line and returns its terminal output.
     var run: (String) -> String
-    /// What is there now.
+    /// Returns the engine's current contents.
     var contents: () -> Contents
 
     public init(run: @escaping (String) -> String, contents: @escaping () -> Contents) {
@@ -22,28 +21,28 @@ public struct FaultLoop<Contents: Equatable> {
     }
   }
 
-  /// How far a loop came.
+  /// The outcome of a fault sweep.
   public struct Report {
-    /// What went wrong first; nil if nothing did.
+    /// The first failure, or nil if there was none.
     public var complaint: String?
-    /// Disk operations of a run without faults.
+    /// The number of disk operations in a run without faults.
     public var operationCount = 0
-    /// Runs in which a fault struck, or crash points, or damaged images.
+    /// The number of triggered faults, crash points or corrupted images tested.
     public var trialCount = 0
-    /// Damaged images that were refused.
+    /// The number of corrupted images that were rejected.
     public var refusedCount = 0
   }
 
   /// Whether a failed read may postpone background work whose result is visible, such as log
-  /// compaction. If no line is refused, the power cut must then keep what the engine showed.
+  /// compaction. If no line fails, a crash must then preserve the state that the engine showed.
   public var postponesWork = false
   private let workload: [String]
   private let open: (any Disk) throws -> Trial
   private let isRefusal: (String) -> Bool
 
   /// - Parameters:
-  ///   - isRefusal: whether an answer says that the disk refused.
-  ///   - open: an engine over what a disk holds; throws where that is damaged.
+  ///   - isRefusal: whether a line's output reports a disk error.
+  ///   - open: opens an engine on a disk, and throws if its data is corrupt.
   public init(
     _ workload: [String], isRefusal: @escaping (String) -> Bool,
     open: @escaping (any Disk) throws -> Trial
@@ -53,7 +52,7 @@ public struct FaultLoop<Contents: Equatable> {
     self.open = open
   }
 
-  /// The contents before the first line and after each, without faults.
+  /// Returns the contents before the first line and after each line of a run without faults.
   public func states(on disk: any Disk = MemoryDisk()) throws -> [Contents] {
     let trial = try open(disk)
     var states = [trial.contents()]
@@ -64,8 +63,9 @@ public struct FaultLoop<Contents: Equatable> {
     return states
   }
 
-  /// Fails every disk operation of the workload in turn: once, from there on, and half done.
-  /// - Parameter stride: a short run tries one of so many faults.
+  /// Fails each disk operation of the workload in turn, in three ways: once, permanently and as a
+  /// torn write.
+  /// - Parameter stride: a short run tries one in this many faults.
   public func failEveryOperation(oneIn stride: Int = 1) throws -> Report {
     let counting = FaultyDisk(MemoryDisk())
     let states = try states(on: counting)
@@ -85,7 +85,8 @@ public struct FaultLoop<Contents: Equatable> {
     return report
   }
 
-  /// Runs the workload under one fault up to the first refusal, cuts the power and looks.
+  /// Runs the workload under one fault until a line fails, then crashes and checks the recovered
+  /// state.
   private func complaint(under fault: FaultyDisk.Fault, at number: Int, _ states: [Contents])
     throws -> (String?, hasStruck: Bool)
   {
@@ -110,7 +111,8 @@ public struct FaultLoop<Contents: Equatable> {
     return (found.map { "\(operation): \($0)" }, faulty.hasStruck)
   }
 
-  /// What is there must be what was acknowledged, or that and the one line in flight.
+  /// Checks that the recovered state has the acknowledged lines, and at most the one line in flight
+  /// besides.
   private func complaint(after acknowledged: Int, _ states: [Contents], _ memory: MemoryDisk)
     -> String?
   {
@@ -124,9 +126,9 @@ public struct FaultLoop<Contents: Equatable> {
     }
   }
 
-  /// Fails every disk operation once and goes on: what is there at the end must be there after a
-  /// power cut, too.
-  /// - Parameter check: says what is wrong with contents by themselves.
+  /// Fails each disk operation once and continues the workload. The final state must survive a
+  /// crash.
+  /// - Parameter check: returns any invariant that the contents violate.
   public func goOnAfterEveryFault(oneIn stride: Int = 1, _ check: (Contents) -> String?) throws
     -> Report
   {
@@ -155,7 +157,7 @@ public struct FaultLoop<Contents: Equatable> {
     return report
   }
 
-  /// Cuts the power after every line; of what was not synced, a random part is on the disk.
+  /// Simulates a power failure after each line. A random part of the unsynced data survives.
   public func crashEverywhere(tearCount: Int, oneIn stride: Int = 1) throws -> Report {
     let states = try states()
     var report = Report()
@@ -175,8 +177,8 @@ public struct FaultLoop<Contents: Equatable> {
     return report
   }
 
-  /// Flips a bit of every byte that an image holds: each is refused by the name of a file, or cut
-  /// off as a torn tail, never believed.
+  /// Flips one bit in each byte of an image. Each flip must be reported with the file's name or
+  /// truncated as a torn tail, and never accepted as data.
   public func flipEveryByte(of image: DiskImage, oneIn stride: Int = 1) throws -> Report {
     let states = try states()
     var report = Report()

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A disk that counts what is asked of it and goes wrong on purpose.
+/// A disk wrapper that counts operations and injects faults.
 ///
 ///     // Every operation fails once.
 ///     for fault in 0..<cleanRun.operationCount {
@@ -8,27 +8,27 @@ import EngineAPI
 ///       …
 ///     }
 ///
-/// Counted are the operations of an engine: all of `Disk` but `image`, `restore` and `crash`, which
-/// are the test's own, and all of `DiskFile`.
+/// It counts the operations that an engine uses: all of `DiskFile`, and all of `Disk` except
+/// `image`, `restore` and `crash`, which only tests call.
 public final class FaultyDisk: Disk {
-  /// What goes wrong, by the number of the operation, from 0.
+  /// A fault to inject, with the zero-based number of the operation that triggers it.
   public enum Fault: Equatable, Sendable {
-    /// One operation is refused and does nothing; the next ones work.
+    /// One operation fails and has no effect. Later ones succeed.
     case failing(at: Int)
-    /// The disk is gone: this operation and all after it are refused.
+    /// This operation and all later ones fail.
     case failingFrom(Int)
-    /// Of a write only the first half is done, and an error tells of it. Other operations are
-    /// refused.
+    /// A write stores only its first half and returns an error. Any other operation simply fails.
     case tearing(at: Int)
-    /// A write, truncate, sync or syncNames does nothing and claims that it did; others work.
+    /// A write, truncate, sync or syncNames reports success but has no effect. Any other operation
+    /// works normally.
     case losing(at: Int)
   }
 
-  /// Nothing goes wrong while nil. May be changed at any time.
+  /// The active fault, or nil for none. It may be changed at any time.
   public var fault: Fault?
-  /// What has been asked so far, in order: `write log-1`.
+  /// The operations so far, in order, such as `write log-1`.
   public private(set) var operations: [String] = []
-  /// Whether the fault has struck.
+  /// Whether the fault has triggered.
   public private(set) var hasStruck = false
   private let disk: any Disk
 
@@ -72,13 +72,13 @@ public final class FaultyDisk: Disk {
 
   public func imageAfterCrash() throws(DiskError) -> DiskImage { try disk.imageAfterCrash() }
 
-  /// What becomes of an operation that is let through.
+  /// The outcome of an operation that does not fail outright.
   enum Verdict {
     case done, torn, lost
   }
 
-  /// Counts an operation and decides on it.
-  /// - Throws: `refused` where the fault says so.
+  /// Records an operation and determines its outcome.
+  /// - Throws: `refused` if the fault fails this operation.
   func admit(_ operation: DiskError.Operation, _ name: String) throws(DiskError) -> Verdict {
     let number = operations.count
     operations.append(name.isEmpty ? operation.rawValue : "\(operation.rawValue) \(name)")

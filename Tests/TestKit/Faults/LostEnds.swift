@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// Takes files away from a folder that was closed, or cuts them short, as half a copy does.
+/// Removes or truncates each file of a cleanly closed data directory, as an incomplete copy would.
 ///
-/// Each time opening must refuse it, or nothing of the contents may be missing.
-/// - Parameter contents: opens an engine over a disk and says what is there.
-/// - Returns: what went wrong first; nil if nothing did.
+/// In each case, opening must either fail or return the complete contents.
+/// - Parameter contents: opens an engine on a disk and returns its contents.
+/// - Returns: the first failure, or nil if there was none.
 public func complaint<Contents: Equatable>(
   aboutLostEndsOf image: DiskImage, _ contents: (any Disk) throws -> Contents
 ) throws -> String? {

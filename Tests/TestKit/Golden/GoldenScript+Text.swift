@@ -1,7 +1,7 @@
 extension GoldenScript {
   private static let separator = "---"
 
-  /// Reads a script's text.
+  /// Parses a script from its text.
   public init(_ text: String, path: String = "script.golden") {
     self.path = path
     blocks = []
@@ -18,7 +18,7 @@ extension GoldenScript {
     epilogue = Array(lines)
   }
 
-  /// The script as it stands in its file.
+  /// The script's lines, as written to its file.
   public var lines: [String] {
     var lines: [String] = []
     for block in blocks {
@@ -34,7 +34,7 @@ extension GoldenScript {
 
   private static func isPreface(_ line: String) -> Bool { line.isEmpty || line.hasPrefix("#") }
 
-  /// Cuts the answer off the lines behind the separator that opens it.
+  /// Splits a block's expected output from the lines that follow its opening separator.
   private static func takeAnswer(
     _ lines: ArraySlice<String>
   ) -> (answer: [String], rest: ArraySlice<String>) {

@@ -1,20 +1,20 @@
 import Foundation
 import Testing
 
-/// A test as text: commands and what they answer, block after block.
+/// A golden test file: blocks of commands and their expected output.
 ///
 ///     # The last write wins.          ← comment lines
 ///     set a 1                         ← command lines, run one by one
 ///     set a 2
 ///     ---
-///     OK                              ← all that they answered
+///     OK                              ← their combined output
 ///     OK
 ///                                     ← an empty line ends a block
 ///     get a
 ///     ---
 ///     "2"
 ///
-/// An answer that holds an empty line stands between double separators:
+/// Output that contains an empty line is enclosed in double separators:
 ///
 ///     help set
 ///     ---
@@ -25,20 +25,19 @@ import Testing
 ///     ---
 ///     ---
 ///
-/// The script knows nothing of the commands. By convention the closure that runs a line understands
-/// `<tag>: command` (a session of its own), `!command` (an error is expected: its text is the
-/// answer, and an answer that is no error fails), `\` commands, and answers with what a terminal
-/// without colours would show, without the last line feed. A command may go over several lines
-/// where all but the last end with ` \`.
+/// The script does not interpret commands. By convention, the closure that runs a line understands
+/// `<tag>: command` (run in a named session), `!command` (expect an error, whose text is the
+/// output, and fail on success) and `\` commands. It returns uncolored terminal output without the
+/// trailing newline. A command continues on the next line if its line ends with ` \`.
 ///
-/// `UPDATE_GOLDEN=1 swift test` rewrites the answers in place; a diff of the file is then the
-/// review. A truncated result, or a comment among the commands, fails the script: see ``flaws``.
+/// `UPDATE_GOLDEN=1 swift test` rewrites the expected output in place; review the file's diff
+/// afterward. A truncated result, or a comment among the commands, fails the script: see ``flaws``.
 public struct GoldenScript: CustomTestStringConvertible, Sendable {
-  /// Some commands and their answer.
+  /// A group of commands and their expected output.
   public struct Block: Equatable, Sendable {
-    /// Comments and empty lines before the commands, as they stand in the file.
+    /// Comments and empty lines before the commands, verbatim.
     public var preface: [String]
-    /// As they stand in the file: a continued command is several of them.
+    /// The command lines, verbatim. A continued command spans several of them.
     public var commandLines: [String]
     public var answer: [String]
 
@@ -63,22 +62,23 @@ public struct GoldenScript: CustomTestStringConvertible, Sendable {
   /// Comments and empty lines after the last block.
   public var epilogue: [String]
 
-  /// The file's name in its folder: what the test is called.
+  /// The script's file name, which names the test case.
   public var testDescription: String { URL(filePath: path).lastPathComponent }
 
-  /// Reads a script.
+  /// Reads a script from a file.
   public init(path: String) throws {
     self.init(try String(contentsOfFile: path, encoding: .utf8), path: path)
   }
 
-  /// All scripts in a folder and below, by path: the arguments of a test.
+  /// Returns all scripts in a folder and its subfolders, sorted by path, for use as test arguments.
   ///
   ///     @Test(arguments: try GoldenScript.all()) func `scripts`(script: GoldenScript) throws
   ///
   /// - Parameters:
-  ///   - folder: relative to the folder of the test file that asks.
-  ///   - file: the asking file.
-  /// - Throws: where a script can't be read, or there is none: a test of nothing always passes.
+  ///   - folder: relative to the calling test file's folder.
+  ///   - file: the calling file.
+  /// - Throws: if a script cannot be read or there are none, since a test of no scripts always
+  ///   passes.
   public static func all(
     in folder: String = "Scripts", file: String = #filePath
   ) throws -> [GoldenScript] {
@@ -91,20 +91,21 @@ public struct GoldenScript: CustomTestStringConvertible, Sendable {
       .map { try GoldenScript(path: $0) }
   }
 
-  /// A folder that should hold scripts holds none.
+  /// The error for a folder that contains no scripts.
   public struct NoScripts: Error {
     public var folder: String
   }
 
-  /// Runs every command in order and compares, or rewrites the file if `UPDATE_GOLDEN` is set.
-  /// - Parameter run: takes one command and answers with its text, lines joined by a line feed.
+  /// Runs every command in order and compares the output, or rewrites the file if `UPDATE_GOLDEN`
+  /// is set.
+  /// - Parameter run: runs one command and returns its output, with lines separated by newlines.
   public func check(
     sourceLocation: SourceLocation = #_sourceLocation, _ run: (String) throws -> String
   ) rethrows {
     try check(sourceLocation: sourceLocation, beforeBlock: {}, run)
   }
 
-  /// As ``check(sourceLocation:_:)``, for scripts whose blocks each start anew.
+  /// Like ``check(sourceLocation:_:)``, for scripts whose blocks each start from a fresh state.
   /// - Parameter beforeBlock: called before each block.
   public func check(
     sourceLocation: SourceLocation = #_sourceLocation, beforeBlock: () throws -> Void,
@@ -146,7 +147,7 @@ public struct GoldenScript: CustomTestStringConvertible, Sendable {
     }
   }
 
-  /// A text's lines; a last line feed ends the last line and starts none.
+  /// Splits text into lines. A trailing newline does not start a new line.
   static func lines(of text: String) -> [String] {
     var lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
     if lines.last == "" { lines.removeLast() }

@@ -1,9 +1,8 @@
-/// Two texts' lines as one list: what only the first has (`-`), what only the second has (`+`), and
-/// a little of what both have around it.
+/// A line diff of two texts: removed lines (`-`), added lines (`+`) and some surrounding context.
 enum LineDiff {
-  /// Equal lines shown before and after a difference.
+  /// The number of unchanged lines shown before and after a difference.
   static let contextLineCount = 2
-  /// Longer differences are cut: the first lines tell.
+  /// Longer diffs are truncated to this many lines.
   static let lineCountMax = 120
 
   static func text(from old: [String], to new: [String]) -> String {

@@ -1,7 +1,7 @@
 import EngineAPI
 import Foundation
 
-/// How far random tests and sweeps search.
+/// Controls how thorough random tests and sweeps are.
 ///
 /// A test states the effort of `make test`. `SEEDS=N` multiplies it, as `make test-long` does, and
 /// `SEED=N` repeats one seed of a test that failed.
@@ -10,7 +10,7 @@ public enum Effort {
   public static let multiplier = number(in: "SEEDS", minimum: 1) ?? 1
   private static let onlySeed = number(in: "SEED", minimum: 0)
 
-  /// Whether more than the effort of `make test` was asked for.
+  /// Whether this run is more thorough than `make test`.
   public static var isLong: Bool { multiplier > 1 }
 
   /// The seeds to try: `count` of them, times the multiplier.
@@ -25,7 +25,7 @@ public enum Effort {
   /// A size that does not grow with the multiplier, such as that of a table.
   public static func size<Size>(short: Size, long: Size) -> Size { isLong ? long : short }
 
-  /// One of each `stride` points of a sweep, and all of them in a long run.
+  /// Returns one in every `stride` points of a sweep, or all of them in a long run.
   ///
   /// The position within each stride varies, so that the sample does not follow a period of the
   /// sweep, such as "write, sync".

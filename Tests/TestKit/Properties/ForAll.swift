@@ -8,8 +8,8 @@ import Testing
 ///       return decode(encode(bytes)) == bytes ? nil : "\(bytes)"
 ///     }
 ///
-/// - Parameter check: draws its input from the generator; answers nil if the property holds, else
-///   what is wrong. An error that it throws counts as wrong.
+/// - Parameter check: generates its input from the generator, and returns nil if the property holds
+///   or a failure message otherwise. A thrown error counts as a failure.
 public func forAll(
   seeds: Int, from first: UInt64 = 0, sourceLocation: SourceLocation = #_sourceLocation,
   _ check: (inout SeededRandom) throws -> String?
@@ -22,17 +22,17 @@ public func forAll(
   }
 }
 
-/// Checks a property of lists of operations for many seeds; a list that breaks it is reduced to a
-/// short one that still does before it is reported with its seed.
+/// Checks a property of operation lists for many seeds. A failing list is shrunk before it is
+/// reported with its seed.
 ///
 ///     forAll(seeds: 200, generate: { Gen.array(&$0, countMax: 100, Gen.operation) }) {
 ///       operations in run(operations, against: model)
 ///     }
 ///
 /// - Parameters:
-///   - generate: a list drawn from the generator.
-///   - check: runs a list on a fresh structure; nil if all is well, else what is wrong. It must
-///     accept any part of a list, in the same order.
+///   - generate: generates a random list.
+///   - check: runs a list on a fresh structure, and returns nil or a failure message. It must
+///     accept any subsequence of a generated list.
 public func forAll<Operation>(
   seeds: Int, from first: UInt64 = 0, sourceLocation: SourceLocation = #_sourceLocation,
   generate: (inout SeededRandom) -> [Operation], holds check: ([Operation]) throws -> String?

@@ -14,7 +14,8 @@ public enum Fuzzing {
   /// - Parameters:
   ///   - what: names the inputs in the log.
   ///   - seeds: how many to try, times `SEEDS`.
-  ///   - run: counts its inputs, and returns what is wrong. The first such seed ends the test.
+  ///   - run: counts its inputs, and returns a failure message or nil. The first failing seed ends
+  ///     the test.
   public static func run(
     _ what: String, seeds: Int, sourceLocation: SourceLocation = #_sourceLocation,
     _ run: @escaping (inout SeededRandom, _ count: inout Int) throws -> String?
@@ -44,9 +45,10 @@ public enum Fuzzing {
     return inputCount > 0 ? nil : "\(what): no input was tried"
   }
 
-  /// Runs something on a large stack: those of tests are small, and frames of debug builds large.
+  /// Runs `body` on a large stack, because test threads have small stacks and debug builds use
+  /// large frames.
   public static func onLargeStack<Result>(_ body: @escaping () -> Result) -> Result {
-    // One thread waits for the other.
+    // This is safe because the caller blocks until the thread finishes.
     nonisolated(unsafe) let work = body
     nonisolated(unsafe) var results: [Result] = []
     let done = DispatchSemaphore(value: 0)
@@ -61,7 +63,7 @@ public enum Fuzzing {
   }
 }
 
-/// Says which seed ran when the process crashed.
+/// Prints the seed that was running when the process crashed.
 private enum CrashReport {
   static let seed = Atomic<UInt64>(0)
 
@@ -75,7 +77,7 @@ private enum CrashReport {
     }
   }
 
-  /// Takes no memory and no lock: the process is about to end.
+  /// Prints the seed without allocating or locking, because the process is crashing.
   private static func write() {
     let words: StaticString = "\nfuzz: crashed with seed "
     writeBytes(UnsafeRawPointer(words.utf8Start), words.utf8CodeUnitCount)

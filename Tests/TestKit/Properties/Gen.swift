@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// Random inputs for properties: small, with the edges more likely than chance would have them.
+/// Generators of small random inputs for property tests, biased toward edge cases.
 public enum Gen {
-  /// A number of a random magnitude: as likely to have one bit as sixty-four.
+  /// Returns an unsigned integer whose bit length is roughly uniformly distributed.
   public static func unsigned(_ random: inout SeededRandom) -> UInt64 {
     if random.chance(1, in: 16) { return oneOf(&random, [0, 1, .max, .max - 1, 1 << 63]) }
     return random.next() >> UInt64(random.below(64))
   }
 
-  /// A number of either sign and of a random magnitude.
+  /// Returns an integer with a random sign and magnitude.
   public static func signed(_ random: inout SeededRandom) -> Int64 {
     Int64(bitPattern: unsigned(&random)) &* (random.chance(1, in: 2) ? 1 : -1)
   }
 
-  /// A double: usual ones, special ones, any bit pattern.
+  /// Returns a double: an ordinary value, a special value or an arbitrary bit pattern.
   public static func double(_ random: inout SeededRandom) -> Double {
     switch random.below(4) {
     case 0:
@@ -26,7 +26,7 @@ public enum Gen {
     }
   }
 
-  /// Up to `countMax` bytes; zeros, ones and high bytes are frequent.
+  /// Returns up to `countMax` bytes, biased toward 0, 1 and high values.
   public static func bytes(_ random: inout SeededRandom, countMax: Int) -> [UInt8] {
     array(&random, countMax: countMax) { random in
       random.chance(1, in: 3)
@@ -34,8 +34,8 @@ public enum Gen {
     }
   }
 
-  /// Up to `countMax` characters from an alphabet that holds controls, wide characters, combining
-  /// marks and emoji beside letters.
+  /// Returns up to `countMax` characters, including control characters, wide characters, combining
+  /// marks and emoji.
   public static func text(_ random: inout SeededRandom, countMax: Int) -> String {
     array(&random, countMax: countMax) { random in
       oneOf(
@@ -47,19 +47,19 @@ public enum Gen {
     }.joined()
   }
 
-  /// One of some values, each as likely as any other.
+  /// Returns a uniformly chosen element of `values`.
   public static func oneOf<Value>(_ random: inout SeededRandom, _ values: [Value]) -> Value {
     values[random.below(values.count)]
   }
 
-  /// Up to `countMax` elements.
+  /// Returns up to `countMax` generated elements.
   public static func array<Element>(
     _ random: inout SeededRandom, countMax: Int, _ element: (inout SeededRandom) -> Element
   ) -> [Element] {
     (0..<random.below(countMax + 1)).map { _ in element(&random) }
   }
 
-  /// The same values in another order.
+  /// Returns `values` in random order.
   public static func shuffled<Element>(
     _ random: inout SeededRandom, _ values: [Element]
   ) -> [Element] {

@@ -4,27 +4,26 @@
   import Darwin
 #endif
 
-/// Runs a program in a pseudo-terminal and shows what a person would see.
+/// Runs a program in a pseudo-terminal and emulates its screen.
 ///
 ///     test ── keys ──► master │ slave ──► program
 ///          ◄─ screen ─────────┘
 public final class PseudoTerminal {
   public private(set) var screen: VirtualScreen
-  /// Everything that the program has written.
+  /// All bytes that the program has written.
   public private(set) var output: [UInt8] = []
 
   private let master: Int32
   private let process: pid_t
   private var exitStatus: Int32?
 
-  /// How long ``wait(upToMilliseconds:for:)`` waits if nothing else is said: long, for busy
-  /// machines.
+  /// The default timeout of ``wait(upToMilliseconds:for:)``. It is long to allow for busy machines.
   public static let waitLimitMilliseconds = 10_000
 
   /// Starts a program.
   /// - Parameters:
-  ///   - program: its path.
-  ///   - environment: all variables that it gets.
+  ///   - program: the executable's path.
+  ///   - environment: the program's complete environment.
   /// - Returns: nil if there is no pseudo-terminal, or the program cannot be started.
   public init?(
     _ program: String, arguments: [String] = [], environment: [String: String] = [:],
@@ -53,10 +52,10 @@ public final class PseudoTerminal {
     close(master)
   }
 
-  /// Types.
+  /// Sends text as keyboard input.
   public func send(_ text: String) { send(Array(text.utf8)) }
 
-  /// Types bytes as they are.
+  /// Sends raw bytes as keyboard input.
   public func send(_ bytes: [UInt8]) {
     var rest = bytes[...]
     while !rest.isEmpty {
@@ -68,8 +67,8 @@ public final class PseudoTerminal {
     }
   }
 
-  /// Reads until a condition holds.
-  /// - Returns: whether it does; false when time is up.
+  /// Reads output until the screen satisfies `condition`.
+  /// - Returns: false on timeout.
   public func wait(
     upToMilliseconds limit: Int = PseudoTerminal.waitLimitMilliseconds,
     for condition: (VirtualScreen) -> Bool
@@ -82,12 +81,12 @@ public final class PseudoTerminal {
     return true
   }
 
-  /// Reads until nothing has come for a while.
+  /// Reads output until the program has been quiet for `quietMilliseconds`.
   public func settle(quietMilliseconds: Int = 150) {
     while receive(upToMilliseconds: quietMilliseconds) {}
   }
 
-  /// Gives the terminal another size and tells the program.
+  /// Resizes the terminal, which notifies the program.
   public func resize(columns: Int, rows: Int) {
     screen.resize(columns: columns, rows: rows)
     Self.setSize(of: master, columns, rows)
@@ -96,8 +95,8 @@ public final class PseudoTerminal {
   /// Sends a signal to the program.
   public func signal(_ number: Int32) { kill(process, number) }
 
-  /// Waits for the end of the program.
-  /// - Returns: its exit code; nil if it was killed or does not end.
+  /// Waits for the program to exit.
+  /// - Returns: its exit code, or nil if it was killed by a signal or did not exit in time.
   public func exitCode(upToMilliseconds limit: Int = PseudoTerminal.waitLimitMilliseconds) -> Int32?
   {
     let end = Self.nowMilliseconds() + limit
@@ -110,8 +109,8 @@ public final class PseudoTerminal {
     return (exitStatus >> 8) & 0xFF
   }
 
-  /// Takes what the program writes.
-  /// - Returns: whether there was something.
+  /// Reads available output and feeds it to the screen.
+  /// - Returns: whether there was any output.
   @discardableResult
   private func receive(upToMilliseconds limit: Int) -> Bool {
     var polled = pollfd(fd: master, events: Int16(POLLIN), revents: 0)
@@ -132,11 +131,11 @@ public final class PseudoTerminal {
     return true
   }
 
-  /// Makes a pseudo-terminal.
-  /// - Returns: its driving end, and the name of the end for the program.
+  /// Opens a pseudo-terminal.
+  /// - Returns: the master's file descriptor and the slave's path.
   private static func open() -> (master: Int32, name: String)? {
     #if os(Linux)
-      // Glibc hides posix_openpt() from Swift; this is what it does.
+      // Glibc does not expose posix_openpt() to Swift, so do its steps directly.
       let master = Glibc.open("/dev/ptmx", O_RDWR | O_NOCTTY | O_CLOEXEC)
       var number: UInt32 = 0
       var isLocked: Int32 = 0
@@ -173,7 +172,7 @@ public final class PseudoTerminal {
     return time.tv_sec * 1000 + time.tv_nsec / 1_000_000
   }
 
-  /// Starts a program in a session of its own, whose terminal is the given one.
+  /// Starts a program in a new session, with `terminal` as its controlling terminal.
   private static func start(
     _ program: String, _ arguments: [String], _ variables: [String], terminal: String
   ) -> pid_t? {
@@ -191,7 +190,7 @@ public final class PseudoTerminal {
       posix_spawn_file_actions_destroy(&actions)
       posix_spawnattr_destroy(&attributes)
     }
-    // The program must get signals even if this process has blocked or ignores them.
+    // The program must receive signals even if this process blocks or ignores them.
     var none = sigset_t()
     var all = sigset_t()
     sigemptyset(&none)

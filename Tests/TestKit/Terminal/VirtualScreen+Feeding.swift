@@ -1,5 +1,5 @@
 extension VirtualScreen {
-  /// Takes what a program has written.
+  /// Processes bytes that a program has written.
   public mutating func feed(_ bytes: [UInt8]) {
     let all = partial + bytes
     partial = []
@@ -13,8 +13,8 @@ extension VirtualScreen {
     }
   }
 
-  /// Takes the character or the sequence at a place.
-  /// - Returns: where the next one is; nil if there is not enough.
+  /// Processes the character or escape sequence at `index`.
+  /// - Returns: the index after it, or nil if it is incomplete.
   private mutating func take(_ bytes: [UInt8], at index: Int) -> Int? {
     let byte = bytes[index]
     if byte == 0x1B { return takeSequence(bytes, at: index) }

@@ -1,46 +1,45 @@
-/// A terminal's screen in memory: takes what a program writes and knows what a person would see.
+/// An in-memory terminal emulator that turns a program's output into screen contents.
 ///
-/// It understands the sequences that the line editor and the renderers send, and counts those that
-/// it does not in ``unknownSequences``, which a test expects to stay empty.
+/// It supports the escape sequences that the line editor and the renderers send. Others are
+/// collected in ``unknownSequences``, which tests expect to stay empty.
 public struct VirtualScreen: Sendable {
   public private(set) var columns: Int
   public private(set) var rows: Int
-  /// Row of the cursor, from 0 at the top.
+  /// The cursor's zero-based row, from the top.
   public internal(set) var cursorRow = 0
-  /// Column of the cursor, from 0.
+  /// The cursor's zero-based column.
   public internal(set) var cursorColumn = 0
-  /// Lines that have left the screen at the top, oldest first.
+  /// Lines that have scrolled off the top, oldest first.
   public private(set) var scrollback: [String] = []
-  /// Modes that are on: `?25` (the cursor is shown), `?7` (long lines wrap), `?2004` (pastes are
-  /// marked).
+  /// Enabled modes: `?25` (visible cursor), `?7` (autowrap), `?2004` (bracketed paste).
   public internal(set) var modes: Set<String> = ["?7", "?25"]
   public internal(set) var unknownSequences: [String] = []
-  /// What the terminal answers to questions; the driver sends it to the program.
+  /// Pending responses to terminal queries, which the caller sends to the program.
   public var answers: [UInt8] = []
-  /// The colour that is told to a program that asks, as `rgb:ffff/ffff/ffff`; nil to stay silent.
+  /// The response to a background color query, such as `rgb:ffff/ffff/ffff`, or nil for no
+  /// response.
   public var backgroundAnswer: String?
-  /// Whether emoji that are joined by U+200D are one character of two cells, or one after the
-  /// other.
+  /// Whether emoji joined by U+200D are drawn as one two-cell character instead of separately.
   public var joinsEmoji = true
 
   var lines: [Line]
   /// The normal screen and its cursor, while the alternate one is shown.
   var hidden: (lines: [Line], row: Int, column: Int)?
   var style = ""
-  /// The last column has been written; the next character goes to the next row.
+  /// Whether the last column has been written, so that the next character wraps to a new row.
   var wrapsNext = false
-  /// Bytes of a sequence or a character that is not complete.
+  /// The bytes of an incomplete escape sequence or character.
   var partial: [UInt8] = []
 
   struct Cell: Sendable, Equatable {
-    /// Empty in the second cell of a wide character.
+    /// The cell's character. Empty in the second cell of a wide character.
     var text = " "
     var style = ""
   }
 
   struct Line: Sendable {
     var cells: [Cell]
-    /// The terminal itself went on to the next row here.
+    /// Whether this row continues on the next one because of autowrap.
     var isWrapped = false
   }
 
@@ -54,28 +53,28 @@ public struct VirtualScreen: Sendable {
     Line(cells: Array(repeating: Cell(), count: columns))
   }
 
-  /// A row as text, without the blanks at its end.
+  /// Returns a row's text without trailing spaces.
   public func row(_ index: Int) -> String { Self.text(lines[index]) }
 
-  /// All rows, without the empty ones at the bottom.
+  /// All rows, without trailing empty ones.
   public var text: [String] {
     var all = (0..<rows).map(row)
     while all.last == "" { all.removeLast() }
     return all
   }
 
-  /// Everything that was ever shown and not erased.
+  /// The scrollback followed by the visible rows.
   public var textWithScrollback: [String] { scrollback + text }
 
-  /// Whether a row contains a text.
+  /// Whether any row contains `wanted`.
   public func contains(_ wanted: String) -> Bool {
     lines.contains { Self.text($0).contains(wanted) }
   }
 
-  /// The last row with something in it.
+  /// The last non-empty row.
   public var lastLine: String { text.last ?? "" }
 
-  /// The row in which the cursor stands, with `▏` where it stands.
+  /// The cursor's row, with `▏` at the cursor.
   public var cursorLine: String {
     let cells = lines[cursorRow].cells
     let before = cells[..<cursorColumn].map(\.text).joined()
@@ -83,7 +82,8 @@ public struct VirtualScreen: Sendable {
     return before + "▏" + behind
   }
 
-  /// The style (parameters of `ESC[…m`) in which a text is shown; nil if it is not on the screen.
+  /// Returns the SGR parameters (`ESC[…m`) with which `wanted` is shown, or nil if it is not on the
+  /// screen.
   public func style(of wanted: String) -> String? {
     for line in lines {
       let texts = line.cells.map(\.text)
@@ -115,7 +115,7 @@ public struct VirtualScreen: Sendable {
     lines.append(Self.blankLine(columns))
   }
 
-  /// Gives the screen another size and lays its lines out anew, as most terminals do.
+  /// Resizes the screen and reflows its lines, as most terminals do.
   public mutating func resize(columns newColumns: Int, rows newRows: Int) {
     guard hidden == nil else {
       // Terminals do not reflow the alternate screen: the program must paint it again.

@@ -4,16 +4,16 @@ import Testing
 /// A Markdown page of the manual, split into prose and fenced blocks.
 struct DocsPage: CustomTestStringConvertible {
   struct Fence {
-    /// The word after the opening backticks.
+    /// The language tag after the opening backticks.
     var language: String
-    /// Indexes into the page's lines, without the backtick lines.
+    /// The block's line indexes in the page, excluding the fence lines.
     var range: Range<Int>
   }
 
   static let root = URL(filePath: #filePath).deletingLastPathComponent()
     .appending(path: "../../..").standardized
 
-  /// Relative to the repository.
+  /// The page's path relative to the repository root.
   let path: String
   let lines: [String]
   private(set) var fences: [Fence] = []

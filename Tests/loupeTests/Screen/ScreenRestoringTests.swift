@@ -2,7 +2,7 @@ import Foundation
 import TestKit
 import Testing
 
-/// However the screen ends, the terminal is as it was.
+/// The terminal is restored however full-screen mode ends.
 @Suite struct ScreenRestoringTests {
   private static let program = "sh -c 'echo $$ > pid; exec \"$LOUPE\" --panes --no-history'"
   private static let check = "[ \"$before\" = \"$(stty -g)\" ] && echo modes restored"
@@ -24,7 +24,7 @@ import Testing
     #expect(terminal.screen.modes.isSuperset(of: ["?1049", "?1000"]))
     if isRunning { try terminal.type(Self.endless, until: "Ctrl-C stops it") }
     if number == 0 {
-      // The shell gets no SIGINT this way.
+      // Signal the process directly, so that the shell does not get the SIGINT.
       if isRunning { kill(try process(in: home), SIGINT) }
       if isRunning { try terminal.type("", until: "canceling statement") }
       terminal.settle()

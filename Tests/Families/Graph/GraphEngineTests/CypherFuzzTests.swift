@@ -4,7 +4,7 @@ import Testing
 
 @testable import GraphEngine
 
-/// Whatever is asked, there is an answer, it comes to an end, and the graph goes on.
+/// Every query terminates with a result or an error, and leaves the graph usable.
 @Suite struct CypherFuzzTests {
   private static let values = [
     "0", "1", "-1", "7", "9223372036854775807", "-9223372036854775808", "1e308", "-0.0",
@@ -33,7 +33,7 @@ import Testing
     "[a IN range(1, 99999) | [b IN range(1, 99999) | b]]",
     "reduce(d = duration('P1Y'), i IN range(1, 99) | d + d)",
   ]
-  /// Statements with room for expressions, at `@`.
+  /// Statement templates. Each `@` is replaced by a random expression.
   private static let statements = [
     "RETURN @;", "RETURN @ AS a, @ AS b ORDER BY a;", "UNWIND @ AS x RETURN x, @ LIMIT 3;",
     "MATCH (n)-[r]->(m) WHERE @ RETURN @ LIMIT 5;", "MATCH p = (n)-[r:R*]-(m) RETURN count(@);",
@@ -55,7 +55,7 @@ import Testing
     "MATCH (n) RETURN n SKIP @ LIMIT @;", "MATCH (n:T) DETACH DELETE n;",
   ]
 
-  /// Ends a statement that has asked often enough whether it may go on, and has little memory.
+  /// Reports little free memory, and interrupts a statement after a fixed number of polls.
   private final class Patience: MemoryGauge {
     let interrupt = InterruptFlag()
     var pollCount = 0
@@ -118,7 +118,7 @@ import Testing
       let session = GraphSession(name: "main", database)
       for line in [
         ":param p => {a: [1, 2]}", ":param q => 'CALL apoc.cypher.run($q, {q: $q})'",
-        // All linked with all: there are more paths than anybody can follow.
+        // A complete graph, which has too many paths to enumerate.
         "UNWIND range(1, 6) AS v CREATE (:N {v: v, t: 'a b ' + v});",
         "MATCH (a:N), (b:N) WHERE a <> b CREATE (a)-[:R {w: a.v}]->(b);",
         "CREATE FULLTEXT INDEX words FOR (n:N) ON EACH [n.t];",

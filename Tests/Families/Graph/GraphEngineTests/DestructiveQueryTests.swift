@@ -9,7 +9,7 @@ import Testing
   private struct Node {
     var values: [String: Int] = [:]
     var isMarked = false
-    /// The nodes that its relationships lead to, which have higher numbers.
+    /// The target nodes of this node's relationships. They all have higher numbers.
     var targets: [Int] = []
   }
 
@@ -48,7 +48,7 @@ import Testing
 
   private static func pattern(_ random: inout SeededRandom) -> Condition {
     let number = random.below(4)
-    // The weight of a relationship is the number of its end, modulo 4.
+    // A relationship's weight is its end node's number modulo 4.
     func reaches(_ n: Int, _ nodes: [Node], through isOpen: (Int) -> Bool) -> [Int] {
       nodes[n].targets.filter(isOpen).flatMap { [$0] + reaches($0, nodes, through: isOpen) }
     }
@@ -93,7 +93,7 @@ import Testing
     }
   }
 
-  /// Ways to apply an action to each `n` that passes a filter.
+  /// Generates one of several statement forms that apply `action` to each `n` matching `filter`.
   private static func statement(_ filter: String, _ action: String, _ random: inout SeededRandom)
     -> String
   {

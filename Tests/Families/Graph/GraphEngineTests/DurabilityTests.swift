@@ -3,8 +3,7 @@ import GraphEngine
 import TestKit
 import Testing
 
-/// What was acknowledged is there, whichever operation of the disk fails and wherever the power
-/// goes.
+/// Acknowledged writes survive a failure of any disk operation and a crash at any point.
 @Suite struct DurabilityTests {
   private static let workload = Workload(
     family: "cypher",

@@ -46,7 +46,7 @@ import Testing
         "CREATE INDEX FOR (p:P) ON (p.v);", "CREATE INDEX FOR (p:P) ON (p.m);",
         "WITH \(Self.values) AS v UNWIND range(0, 69) AS i "
           + "CREATE (:P {i: i, g: i % 3, v: v[i % 13], m: (v + [[2], [1, 1]])[i % 15]});")
-      // The joins are on `m` too, and must not find an index.
+      // The joins also use `m`, and must not be able to use an index on it.
       if !query.contains("ORDER BY p.m") {
         session.database.store.indexes.removeLast()
       }
@@ -119,7 +119,7 @@ import Testing
         "MATCH (n)-[r]->(m) DELETE r, n, m RETURN id(n), type(r);", in: session)
       #expect(rows == ["\(round * 10_000) 'R'"])
     }
-    // The first page has a node, and the last one gets the next.
+    // Two pages stay allocated: the first still has a node, and the last will get the next one.
     #expect(store.outgoing.lists.allocatedPageCount == 2)
     #expect(store.relationships.allocatedPageCount == 1)
     #expect(Array(store.nodeNumbers) == [0])

@@ -4,7 +4,7 @@ import Testing
 
 @testable import GraphEngine
 
-/// Graphs go into files and come back.
+/// Graph import and export.
 @Suite struct FileTests {
   private static func session() throws -> GraphSession {
     let database = try GraphDatabase(
@@ -107,7 +107,7 @@ import Testing
     let found = try Rows.all(
       "MATCH (a:People)-[r]->(f:Film:Old) RETURN a.name, a.tags, type(r), f.year;", in: session)
     #expect(found == ["'Ann' ['a', 'b'] 'SEEN' 1999"])
-    // An index on relationships whose name begins the same, and another space with the same names.
+    // Adds a relationship index with the same name prefix, and a second ID space with the same IDs.
     _ = try session.execute("CREATE INDEX import_Film_x FOR ()-[r:SEEN]-() ON (r.id);")
     _ = try session.execute("MATCH (:People)-[r:SEEN]->() SET r.id = 'f2';")
     try take("other", [":ID(Film_Old)", "size:float"], [["f2", "1.5"], ["f3", "tall"]])

@@ -7,7 +7,7 @@ import Testing
 /// On a graph of many nodes, a query returns the same rows in the same order with and
 /// without indexes.
 @Suite struct IndexPlanTests {
-  /// Values at the borders between types. An index with a list or a point has no usable order.
+  /// Boundary values between types. An index that contains a list or a point has no usable order.
   private static let rare = [
     "null", "null", "true", "false", "''", "0.0 / 0.0", "-0.0", "1.0 / 0.0", "9007199254740993",
     "9007199254740992.0", "9223372036854775807", "9223372036854775808.0", "date('2024-02-29')",

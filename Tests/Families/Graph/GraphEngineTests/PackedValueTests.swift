@@ -3,12 +3,12 @@ import Testing
 
 @testable import GraphEngine
 
-/// Values as drivers send and read them.
+/// PackStream encoding of the values exchanged with drivers.
 @Suite struct PackedValueTests {
   private static let berlin = Temporal.Zone(name: "Europe/Berlin", offsetSeconds: 7200)
   private static let west = Temporal.Zone(name: nil, offsetSeconds: -12_600)
 
-  /// Values, and how many bytes the smallest form of each has.
+  /// Test values, each with the size of its shortest encoding.
   private static let values: [(value: GraphValue, sizeBytes: Int)] = [
     (.null, 1), (.boolean(true), 1), (.float(.pi), 9),
     (.integer(-16), 1), (.integer(127), 1), (.integer(-17), 2), (.integer(-128), 2),
@@ -38,7 +38,7 @@ import Testing
       let back = try #require(try reader.map().map["v"])
       #expect(back.key == value.key && back.typeName == value.typeName, "\(value)")
       #expect(writer.bytes.count - start == sizeBytes, "\(value)")
-      // Whatever is cut off is refused.
+      // Truncated encodings are rejected.
       for count in 1..<min(writer.bytes.count, 40) {
         reader = PackStreamReader(Array(writer.bytes.prefix(count)))
         #expect(throws: EngineError.self) { try reader.map() }

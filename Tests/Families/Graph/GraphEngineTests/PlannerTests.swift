@@ -5,13 +5,13 @@ import Testing
 
 @testable import GraphEngine
 
-/// Whichever way the planner goes, the rows are the same.
+/// A query returns the same rows whichever plan is chosen.
 @Suite struct PlannerTests {
   private static func pattern(_ random: inout SeededRandom) -> String {
     var names = ["a"]
     var text = node("a", &random)
     for _ in 0..<random.below(4) {
-      // Some patterns close a circle.
+      // Some patterns reuse a variable, which forms a cycle.
       let isKnown = names.count > 2 && random.chance(1, in: 5)
       let name =
         isKnown ? Gen.oneOf(&random, names) : String(UnicodeScalar(UInt8(97 + names.count)))
@@ -33,7 +33,8 @@ import Testing
       + ";"
   }
 
-  /// What groups, counts and sorts takes batches, too.
+  /// Replaces the RETURN clause with an aggregation or DISTINCT, since those operators also process
+  /// batches.
   private static func summary(_ pattern: String, _ random: inout SeededRandom) -> String {
     guard let end = pattern.range(of: " RETURN ") else { return pattern }
     return pattern[..<end.lowerBound]

@@ -2,7 +2,7 @@ import EngineAPI
 
 @testable import GraphEngine
 
-/// Answers as texts.
+/// Helpers that return query results as strings.
 enum Rows {
   static func all(_ query: String, in session: GraphSession) throws(EngineError) -> [String] {
     guard case .rows(let source) = try session.execute(query) else { return [] }
@@ -18,7 +18,7 @@ enum Rows {
     return rows
   }
 
-  /// In no order.
+  /// Returns the rows sorted, for comparisons that ignore order.
   static func sorted(_ query: String, in database: GraphDatabase) throws(EngineError) -> [String] {
     try all(query, in: GraphSession(name: "test", database)).sorted()
   }

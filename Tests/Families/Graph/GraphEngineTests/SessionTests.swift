@@ -57,7 +57,7 @@ import Testing
     for (round, value) in [3, 9, 4, 3, 3].enumerated() {
       let answers = try sessions.enumerated().map { index, session in
         _ = try session.execute(":param i => \(value)")
-        // A text that has not come up before has no plan.
+        // Trailing spaces make the query text unique, so it misses the plan cache.
         let blanks = String(repeating: " ", count: index == 0 ? 0 : round)
         do throws(EngineError) { return try Rows.all(query + blanks + ";", in: session) } catch {
           return [error.code]

@@ -5,8 +5,9 @@ import Testing
 
 @testable import GraphEngine
 
-/// The store against dictionaries, through statements, rollbacks, reopening and `\undo`. After each
-/// step its records, adjacency lists, label scans and indexes must all agree with the model.
+/// Compares the store with a dictionary model across statements, rollbacks, reopening and `\undo`.
+/// After each step its records, adjacency lists, label scans and indexes must all agree with the
+/// model.
 @Suite struct StoreModelTests {
   private struct Model: Equatable {
     struct Node: Equatable {
@@ -19,7 +20,7 @@ import Testing
       var end: Int
       var value: String
     }
-    /// Both by their property `i`.
+    /// Nodes and relationships are both keyed by their property `i`.
     var nodes: [Int: Node] = [:]
     var links: [Int: Link] = [:]
   }
@@ -35,7 +36,7 @@ import Testing
     }
   }
 
-  /// Draws a statement and applies it to the model.
+  /// Generates a random statement and applies it to the model.
   private static func change(_ model: inout Model, _ next: inout Int, _ random: inout SeededRandom)
     -> String
   {

@@ -9,14 +9,14 @@ import Workbench
 @testable import GraphEngine
 @testable import Server
 
-/// Neo4j's protocol, from bytes to bytes.
+/// Byte-level tests of Bolt, Neo4j's wire protocol.
 @Suite struct BoltTests {
   private let harness = Harness([graphFamily])
   private static let greeting: [UInt8] =
     [0x60, 0x60, 0xB0, 0x17, 0, 4, 4, 5] + [0, 0, 4, 4]
     + [UInt8](repeating: 0, count: 8)
 
-  /// A request in one chunk.
+  /// Encodes a request as a single chunk.
   private static func request(_ tag: UInt8, _ fields: [Value]) -> [UInt8] {
     var bytes = [0xB0 | UInt8(fields.count), tag]
     for field in fields { bytes += PackStreamWriter.encoded(field) }
@@ -37,7 +37,7 @@ import Workbench
     }
   }
 
-  /// Answers as text; structures in them are null.
+  /// Decodes responses into text. Nested structures are shown as null.
   private static func answers(in output: [UInt8]) throws -> [String] {
     var (answers, rest) = ([String](), output[...])
     while rest.count > 2 {
@@ -103,7 +103,7 @@ import Workbench
     #expect(harness.ended == [socket])
   }
 
-  /// Bytes that are no greeting or no request, and a part of the last answer.
+  /// Invalid handshakes and requests, each with a substring of the expected last response.
   private static let broken: [(bytes: [UInt8], answer: String)] = [
     (Array("GET / HTTP/1.1\r\n".utf8), "This is the Bolt port"),
     ([0x60, 0x60, 0xB0, 0x17] + [UInt8](repeating: 9, count: 16), "\0\0\0\0"),

@@ -1,8 +1,8 @@
 import ServerKit
 
 extension Recordings {
-  /// The Neo4j driver for Python 6.4.1, with a fetch size of 2: a node made, three rows, a managed
-  /// transaction, a query with a slip, the end.
+  /// Recorded from the Neo4j Python driver 6.4.1 with a fetch size of 2. It creates a node, reads
+  /// three rows, runs a managed transaction, sends a query with a typo, and disconnects.
   static let neo4j = [
     """
     YGCwFwAAAf8ACAgFAAIEBAAAAAM=

@@ -5,7 +5,7 @@ import Testing
 
 /// Commands whose result or reply is far larger than their arguments.
 @Suite struct CommandBudgetTests {
-  /// Has less memory left each time that it is asked.
+  /// Reports less free memory on each poll.
   private final class Gauge: MemoryGauge {
     var leftBytes = Int.max
 

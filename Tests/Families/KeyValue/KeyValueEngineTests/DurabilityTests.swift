@@ -5,7 +5,7 @@ import Testing
 
 @testable import KeyValueEngine
 
-/// What was acknowledged under `appendfsync always` is there after any fault and any crash.
+/// Under `appendfsync always`, acknowledged writes survive any disk fault or crash.
 @Suite struct DurabilityTests {
   /// Writes of every type, a transaction, an expiry and two checkpoints.
   static let workload: [String] = {
@@ -66,7 +66,7 @@ import Testing
     }
   }
 
-  /// A disk that refuses, once or for a while, at every place of a run under `everysec`.
+  /// Injects a single or lasting failure at each disk operation of a run under `everysec`.
   @Test func `a full disk takes back nothing that was acknowledged`() throws {
     let counting = FaultyDisk(MemoryDisk())
     _ = try Self.keysAcknowledged(on: counting)
@@ -77,7 +77,7 @@ import Testing
         guard let (harness, keys) = try? Self.keysAcknowledged(on: faulty) else { continue }
         let place = "\(fault), \(counting.operations[number])"
         #expect(Self.missing(keys, in: harness) == [], "in the running engine: \(place)")
-        // There is room again.
+        // The disk has free space again.
         faulty.fault = nil
         harness.clock.advance(byMilliseconds: 5000)
         #expect(harness.run("SET late 1") == "OK", "changes go on: \(place)")
@@ -89,7 +89,7 @@ import Testing
     }
   }
 
-  /// Sets keys with time passing, and a checkpoint.
+  /// Sets keys while advancing the clock, takes one checkpoint, and returns the acknowledged keys.
   private static func keysAcknowledged(on disk: any Disk) throws -> (Harness, [String]) {
     let harness = try Harness(disk: disk)
     var keys: [String] = []
@@ -129,7 +129,7 @@ import Testing
     #expect(complaint == nil)
   }
 
-  /// In format 1 tables have no seeds.
+  /// Snapshot format 1 stores no hash table seeds.
   @Test func `a snapshot of an earlier format is read, and a later one is called so`() throws {
     let disk = MemoryDisk()
     let harness = try Harness(disk: disk)

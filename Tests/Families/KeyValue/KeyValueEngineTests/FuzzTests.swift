@@ -23,7 +23,7 @@ import Workbench
     }
   }
 
-  /// A word that is likely to mean something: a small number, a key in use, an option.
+  /// Returns a plausible argument: a small number, a key in use or an option.
   private static func word(_ random: inout SeededRandom) -> [UInt8] {
     let known = [
       "a", "b", "c", "d", "0", "1", "-1", "2", "10", "inf", "-inf", "(1", "[a", "+", "-", "*", "$",

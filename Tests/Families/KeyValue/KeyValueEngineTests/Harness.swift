@@ -4,8 +4,8 @@ import TestKit
 
 @testable import KeyValueEngine
 
-/// A kv engine on a disk in memory and a clock that stands still, driven by command lines and
-/// answering with what a terminal without colours shows.
+/// A kv engine on an in-memory disk with a manual clock. It takes command lines and returns
+/// uncolored terminal output.
 final class Harness {
   let disk: any Disk
   let clock: VirtualClock
@@ -23,13 +23,13 @@ final class Harness {
         time: clock, disk: disk, interrupt: InterruptFlag(), seed: seed))
   }
 
-  /// Opens the engine anew over what its disk holds.
+  /// Reopens the engine from its disk.
   func reopen() throws(EngineError) {
     sessions = [:]
     engine = try KeyValueEngine(environment: engine.environment)
   }
 
-  /// Empties everything.
+  /// Clears the disk and reopens the engine.
   func reset() throws(EngineError) {
     do throws(DiskError) { try disk.restore(DiskImage()) } catch { throw .device(error) }
     try reopen()
@@ -44,9 +44,9 @@ final class Harness {
     return session
   }
 
-  /// Runs one line, `B: GET k` in session B, `advance 500` (ms) on the clock, `crash`,
-  /// `checkpoint`, `why` (of the session `main`) and `view TOPIC …` on the engine; answers with the
-  /// reply, then pushes and waits that have ended.
+  /// Runs one line and returns the reply, followed by any pushes and completed waits. `B: GET k`
+  /// runs in session B, and `advance 500` advances the clock by 500 ms. `crash`, `checkpoint`,
+  /// `why` (for session `main`) and `view TOPIC …` act on the engine.
   func run(_ line: String) -> String {
     do throws(EngineError) {
       return try answer(to: line)
@@ -91,7 +91,7 @@ final class Harness {
     return (lines + news()).joined(separator: "\n")
   }
 
-  /// Answers of waits that have ended and what was pushed, labelled with their session.
+  /// Returns the results of completed waits and the pushed messages, labeled by session.
   private func news() -> [String] {
     let events = engine.events.take()
     let waits = events.compactMap { event -> String? in
@@ -138,7 +138,7 @@ final class Harness {
     text.hasSuffix("\n") ? String(text.dropLast()) : text
   }
 
-  /// Appends a value in a form that does not depend on how its table lies.
+  /// Appends a value in a form that is independent of its hash table layout.
   private func appendValue(of entry: Entry, database: Int, to bytes: inout [UInt8]) {
     // As in Redis, INCRBYFLOAT stores `embstr` but is logged as a SET, which may store `int`.
     if entry.kind == .integerString || entry.kind == .inlineString {
@@ -164,7 +164,7 @@ final class Harness {
     }
   }
 
-  /// Appends what a stream shows of itself, less how its nodes lie.
+  /// Appends a stream's XINFO STREAM FULL output, without the radix tree fields.
   private func appendStream(_ key: [UInt8], database: Int, to bytes: inout [UInt8]) {
     let probe = session("probe")
     probe.databaseIndex = database
@@ -176,8 +176,8 @@ final class Harness {
     }
   }
 
-  /// Every key with its type, expiry and encoded value: what two equal keyspaces share, whatever
-  /// their tables look like.
+  /// Every key with its type, expiry and encoded value. Equal keyspaces have equal contents
+  /// regardless of hash table layout.
   var contents: [String: [UInt8]] {
     var contents: [String: [UInt8]] = [:]
     for index in 0..<Keyspace.databaseCount {

@@ -4,7 +4,7 @@ import Testing
 
 @testable import KeyValueEngine
 
-/// Hashes of both encodings against a dictionary.
+/// Compares hashes in both encodings with a dictionary.
 @Suite struct HashValueTests {
   enum Operation {
     case set([UInt8], [UInt8])
@@ -78,8 +78,8 @@ import Testing
     return heap.usedBytes == 0 ? nil : "\(heap.usedBytes) bytes are left"
   }
 
-  /// Encodes a list, a set and a hash of the same words, decodes them, and decodes every prefix of
-  /// the bytes: what is cut short is refused, and nothing of it stays allocated.
+  /// Round-trips a list, a set and a hash of the same words. Also decodes every prefix of each
+  /// encoding, which must be rejected without leaking memory.
   private static func roundTrip(_ operations: [Operation]) -> String? {
     let heap = Heap()
     defer { heap.destroy() }

@@ -4,7 +4,7 @@ import Testing
 
 @testable import KeyValueEngine
 
-/// Sets against a `Set`: integers alone, and values of both encodings.
+/// Compares `IntegerSet`, and set values in both encodings, with a Swift `Set`.
 @Suite struct IntegerSetTests {
   enum Operation {
     case insert(Int64)

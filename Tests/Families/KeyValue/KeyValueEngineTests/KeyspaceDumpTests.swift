@@ -34,7 +34,7 @@ import Testing
     #expect(try dump(copy) == lines)
   }
 
-  /// Whoever reads a message keeps it until it is acknowledged, deleted or not.
+  /// A message stays pending for its consumer until it is acknowledged, even if it is deleted.
   @Test func `a deleted message stays with its consumer`() throws {
     let harness = try Harness()
     for line in [

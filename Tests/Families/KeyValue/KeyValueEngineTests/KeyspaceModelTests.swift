@@ -85,7 +85,7 @@ private struct KeyspaceModel: UndoableModel {
       new = new.indices.map { "\((counter - $0) << shift)" }
       words = ["SADD", key] + new
     case "hash":
-      // Some fields are there already, and get a value of another size.
+      // Some fields already exist, and get a value of a different size.
       let fields = new.indices.map { "f\($0)" }
       keys[key] =
         old.filter { !fields.contains(Self.field($0)) } + zip(fields, new).map { "\($0)=\($1)" }

@@ -4,7 +4,7 @@ import Testing
 
 @testable import KeyValueEngine
 
-/// What is at the edge of numbers, time and memory.
+/// Edge cases of numeric ranges, time and memory.
 @Suite struct LimitTests {
   @Test func `greatest numbers end nothing`() throws {
     let harness = try Harness()
@@ -18,7 +18,7 @@ import Testing
 
   private final class StepClock: TimeSource {
     private var now: Int64 = 1_700_000_000_000
-    /// What each look at the clock adds.
+    /// Milliseconds added each time the clock is read.
     var step: Int64 = 0
     var nowMilliseconds: Int64 {
       now += step
@@ -29,7 +29,7 @@ import Testing
     func advance(by milliseconds: Int64) { now += milliseconds }
   }
 
-  /// What a new engine over the same disk answers.
+  /// Runs `line` in a new engine opened on the same disk, and returns the reply.
   private func reopened(_ engine: KeyValueEngine, _ line: String) throws -> String {
     try engine.settle()
     let other = try KeyValueEngine(environment: engine.environment)
@@ -38,7 +38,8 @@ import Testing
     return "\(reply)"
   }
 
-  /// Their records have one time: a key that expired on the way would be another after opening.
+  /// Their log records share one timestamp, so a key that expired midway would differ after
+  /// recovery.
   @Test func `time stands still in scripts and transactions`() throws {
     let clock = StepClock()
     clock.step = 1
@@ -56,7 +57,7 @@ import Testing
     #expect(try reopened(engine, "MGET a b") == due)
   }
 
-  /// At the times of the log the old value would still be there.
+  /// Going by the log's timestamps, the old value would not have expired yet.
   @Test func `a clock that is set back brings nothing back`() throws {
     let clock = StepClock()
     let engine = try KeyValueEngine(
@@ -71,7 +72,7 @@ import Testing
     #expect(try reopened(engine, "GET a") == "\(Reply.text("new"))")
   }
 
-  /// Its checksum is right, and a score in it is none.
+  /// The payload has a valid checksum, but one of its scores is NaN.
   @Test func `a damaged payload replaces nothing`() throws {
     let harness = try Harness()
     var payload: [UInt8] = [5, 2, 1, 0x61]
@@ -94,7 +95,7 @@ import Testing
     #expect(harness.run("DBSIZE") == "(integer) 2")
   }
 
-  /// Few instructions, much to hand over.
+  /// Scripts that run few instructions but produce huge results.
   @Test(arguments: [
     "local t = {1} for i = 1, 60 do t = {t, t} end return t",
     "local t = {1} for i = 1, 60 do t = {t, t} end return cjson.encode(t)",
@@ -109,7 +110,7 @@ import Testing
     #expect(harness.run("EVAL 'return {1, {2}}' 0") == "1) (integer) 1\n2) 1) (integer) 2")
   }
 
-  /// Lua keeps what it has a reference of.
+  /// Lua never collects a function that still has a registry reference.
   @Test func `functions go with their library`() throws {
     let harness = try Harness()
     let text = """
@@ -123,7 +124,7 @@ import Testing
 }
 
 extension Harness {
-  /// What DUMP gives, as one types it.
+  /// Returns the DUMP payload of `key`, quoted for use in a command.
   fileprivate func payload(of key: String) throws -> String {
     guard case .reply(.bulk(let bytes)) = try session().execute("DUMP \(key)") else { return "" }
     return QuotedBytes.text(of: bytes)

@@ -7,7 +7,7 @@ import Testing
 @Suite struct ManualTests {
   private let pages = KeyValueManual.manual.pages
 
-  /// Groups whose commands are still being written; empty once they are there.
+  /// Command groups that are not implemented yet.
   private static let groupsToCome: Set<String> = []
 
   @Test func `every command has a page, but for those that only say that they are left out`() {
@@ -62,19 +62,19 @@ import Testing
     if !skipped.isEmpty { print("pages whose examples were not run:", skipped.count, skipped) }
   }
 
-  /// Whether a statement's command is in the table.
+  /// Whether the statement's command is in the command table.
   private static func exists(_ statement: String) -> Bool {
     let name = statement.prefix { $0 != " " }
     return withWord(Array(name.utf8)) { CommandTable.shared.command($0) } != nil
   }
 }
 
-/// A fresh database with one session, whose answers read as in redis-cli.
+/// An empty database with one session, whose replies are formatted as in redis-cli.
 struct ExampleRun {
   let session: (any Session & Prompting)?
   let clock = VirtualClock()
   private let renderer = Renderer(Presentation(format: .aligned, isTerminal: true))
-  /// Sessions don't keep their engine.
+  /// Retained here because a session does not retain its engine.
   private let engine: KeyValueEngine?
 
   init() {
@@ -91,7 +91,7 @@ struct ExampleRun {
     }
   }
 
-  /// What a terminal shows, without the last line feed.
+  /// Returns the statement's terminal output without the trailing newline.
   func answer(to statement: String) -> String {
     let output = TextBuffer()
     do throws(EngineError) {

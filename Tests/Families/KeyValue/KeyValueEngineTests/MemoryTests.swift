@@ -4,7 +4,7 @@ import Testing
 
 @testable import KeyValueEngine
 
-/// The structures that values lie in, against plain models.
+/// Compares the data structures that store values with simple models.
 @Suite struct MemoryTests {
   @Test func `an entry table holds what a dictionary holds, through every resize`() {
     forAll(seeds: 100) { random in

@@ -7,7 +7,7 @@ import Testing
 @Suite struct PromptingTests {
   // MARK: - Completion
 
-  /// A text with `|` at the cursor; what is replaced; the candidates.
+  /// Completion cases: the input with `|` at the cursor, the text replaced, and the candidates.
   private static let completions: [(text: String, replaced: String, candidates: String)] = [
     ("getr|", "getr", "getrange"),
     ("GETR|", "GETR", "GETRANGE"),
@@ -164,9 +164,9 @@ import Testing
     }
   }
 
-  // MARK: - Colours
+  // MARK: - Syntax highlighting
 
-  /// Tokens by the first two letters of their kind.
+  /// Expected tokens, each prefixed with the first two letters of its kind.
   private static let tokens: [(text: String, tokens: String)] = [
     ("", ""),
     ("nosu", ""),
@@ -218,7 +218,7 @@ import Testing
     }
   }
 
-  // MARK: - The examples of the manual
+  // MARK: - Manual examples
 
   @Test func `every example fits the syntax of its command`() {
     let commands = PromptCommands.shared

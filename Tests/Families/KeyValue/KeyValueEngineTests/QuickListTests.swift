@@ -4,12 +4,12 @@ import Testing
 
 @testable import KeyValueEngine
 
-/// Lists against an array of the same elements.
+/// Compares a quicklist with an array of the same elements.
 @Suite struct QuickListTests {
   enum Operation {
     case append([UInt8])
     case prepend([UInt8])
-    /// Places are numbers that are taken modulo what there is.
+    /// Positions are taken modulo the list's length.
     case insertBefore(Int, [UInt8])
     case insertAfter(Int, [UInt8])
     case replace(Int, [UInt8])
@@ -39,7 +39,7 @@ import Testing
     }
   }
 
-  /// Sizes around those at which the form of an element changes, and some bigger than a node.
+  /// Returns an element whose size is near an encoding boundary or larger than a node.
   private static func word(_ random: inout SeededRandom) -> [UInt8] {
     let size =
       random.chance(3, in: 4)
@@ -109,7 +109,7 @@ import Testing
     }
   }
 
-  /// As LREM with a negative count does it.
+  /// Removes matches from the tail to the head, like LREM with a negative count.
   private static func removeBackwards(_ word: [UInt8], from list: QuickList, _ heap: Heap) {
     var place = list.lastPosition
     while let position = place {

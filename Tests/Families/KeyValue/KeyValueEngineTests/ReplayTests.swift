@@ -4,10 +4,10 @@ import Testing
 
 @testable import KeyValueEngine
 
-/// The same commands over the same image of the disk give the same keys and the same answers: what
-/// `\undo`, `\rewind` and `\fork` stand on.
+/// Replaying the same commands on the same disk image gives the same keys and replies. `\undo`,
+/// `\rewind` and `\fork` depend on this.
 @Suite struct ReplayTests {
-  /// Commands that fill tables, and those that draw from them.
+  /// Returns a random command that fills a hash table or picks random members from one.
   static func line(_ random: inout SeededRandom) -> String {
     let number = random.below(3000)
     let key = ["s", "t", "h", "z"][random.below(4)]
@@ -41,7 +41,7 @@ import Testing
     }
   }
 
-  /// Settings that make engines draw, or remove, by themselves.
+  /// Settings under which the engine uses randomness or evicts keys on its own.
   static let settings: [[String]] = [
     [], ["CONFIG SET maxmemory-policy allkeys-lfu"],
     ["CONFIG SET maxmemory-policy allkeys-lru", "CONFIG SET maxmemory 60000"],
@@ -72,6 +72,6 @@ import Testing
 }
 
 extension VirtualClock {
-  /// Another clock that shows the same time.
+  /// A new clock set to the same time.
   var copy: VirtualClock { VirtualClock(startMilliseconds: nowMilliseconds) }
 }

@@ -4,7 +4,7 @@ import Testing
 
 @testable import KeyValueEngine
 
-/// The B+tree of sorted sets, behind its table, against a sorted array.
+/// Compares a sorted set's B+tree and its hash table with a sorted array.
 @Suite struct ScoreTreeTests {
   struct Pair: Equatable {
     var member: [UInt8]
@@ -20,7 +20,7 @@ import Testing
     case set([UInt8], Double)
     case remove([UInt8])
     case removeAt(Int)
-    /// So many members in ascending order, behind all others.
+    /// Adds this many members in ascending order, after all existing ones.
     case append(Int)
   }
 
@@ -45,7 +45,7 @@ import Testing
     }
   }
 
-  /// Few different scores, so that many members tie.
+  /// Returns a score from a mostly small range, so that many members tie.
   private static func score(_ random: inout SeededRandom) -> Double {
     switch random.below(10) {
     case 0: Gen.oneOf(&random, [.infinity, -.infinity, 0, -0.0, 1e300])

@@ -4,7 +4,7 @@ import Testing
 @testable import KeyValueEngine
 
 @Suite struct ScriptingTests {
-  /// What is read behind it must be as before the script.
+  /// A script that writes and then loops forever. Canceling it must roll back its writes.
   private static let endless =
     "redis.call('SET', 'a', 2) redis.call('SADD', 's', 'x') while true do end"
 
@@ -33,7 +33,7 @@ import Testing
     #expect(harness.run("MGET a b c") == "1) \"1\"\n2) (nil)\n3) (nil)")
   }
 
-  /// Catches every error there is.
+  /// These scripts catch every error, but must not be able to catch a cancellation.
   @Test func `no script holds up its end`() throws {
     let harness = try Harness()
     harness.engine.environment.interrupt.set()
@@ -63,7 +63,7 @@ import Testing
     _ = try session.execute("EVAL 'return 1' 0")
   }
 
-  /// Logs of earlier releases hold such payloads.
+  /// Logs written by earlier releases contain payloads in this format.
   @Test func `what DUMP once gave is still restored`() throws {
     let harness = try Harness()
     _ = harness.run("SADD s a b c")
@@ -77,7 +77,7 @@ import Testing
     #expect(harness.run("SINTERCARD 2 s t") == "(integer) 3")
   }
 
-  /// Deep tables and patterns must not use up the stack.
+  /// Deeply nested tables and patterns must not overflow the stack.
   @Test(arguments: [
     "local t = {} t[1] = t return t", "local t = {} t.a = t return cjson.encode(t)",
     "return cjson.decode(string.rep('[', 100000))",
@@ -95,7 +95,7 @@ import Testing
     #expect(harness.run("EVAL 'return 1' 0") == "(integer) 1")
   }
 
-  /// A program that writes values into its scripts sends a new one each time.
+  /// A client that interpolates values into its scripts sends a new script each time.
   @Test func `scripts that were only run are forgotten when there are many`() throws {
     let harness = try Harness()
     let first = "e0e1f9fabfc9d4800c877a703b823ac0578ff8db"

@@ -4,9 +4,9 @@ import Testing
 
 @testable import KeyValueEngine
 
-/// Sorted sets behind a key in both encodings, through the commands.
+/// Tests both sorted set encodings through commands.
 @Suite struct SortedSetTests {
-  /// What a set holds, as `member score` pairs in order.
+  /// Returns the set's `member score` pairs in order.
   private static func pairs(_ entry: Entry) -> [String] {
     var pairs: [String] = []
     entry.forEachScored { pairs.append("\($0.text) \(NumberText.text($1))") }

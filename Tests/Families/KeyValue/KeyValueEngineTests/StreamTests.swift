@@ -4,7 +4,7 @@ import Testing
 
 @testable import KeyValueEngine
 
-/// Streams against an array of entries, and pending lists against a dictionary.
+/// Compares streams with an array of entries, and pending lists with a dictionary.
 @Suite struct StreamTests {
   struct Item: Equatable {
     var id: StreamID
@@ -12,7 +12,8 @@ import Testing
   }
 
   enum Operation {
-    /// Milliseconds further on, and the fields' number.
+    /// Appends an entry, given the milliseconds since the last ID and a number that selects the
+    /// fields.
     case append(UInt64, Int)
     case delete(Int)
     case trimLength(Int, isApproximate: Bool)

@@ -8,7 +8,7 @@ import Testing
 @testable import Simulation
 @testable import Topologies
 
-/// `kv quorum` under each way of merging concurrent writes.
+/// Tests `kv quorum` with each strategy for merging concurrent writes.
 @Suite struct DynamoTests {
   private static let mergings = ["lww", "siblings", "crdt"]
 

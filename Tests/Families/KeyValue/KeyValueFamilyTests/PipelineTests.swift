@@ -21,7 +21,7 @@ struct PipelineTests {
     "DEL " + (0..<600).map { "k\($0)" }.joined(separator: " "),
   ]
 
-  /// Inline commands never run in one call, so they are the model.
+  /// Inline commands are never batched, so they serve as the reference.
   @Test func `a pipeline has the replies and undo steps of single commands`() {
     forAll(seeds: 3) { random in
       let (piped, single) = (Harness([keyValueFamily]), Harness([keyValueFamily]))

@@ -54,7 +54,8 @@ struct RESPTests {
     #expect(message == "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$2\r\nhi\r\n")
   }
 
-  /// From some thousand keys on, the session looks at a pipeline's requests ahead of their time.
+  /// Above a few thousand keys, the session looks ahead at a pipeline's requests before running
+  /// them.
   @Test func answersAPipelineOverManyKeys() {
     let harness = Harness([keyValueFamily])
     harness.open(1, "kv")
@@ -76,7 +77,7 @@ struct RESPTests {
     harness.open(1, "kv")
     let sent = "*3\r\n$3\r\nSET\r\n$1\r\na\r\n$5\r\nhello\r\n*2\r\n$3\r\nGET\r\n$1\r\na\r\n"
     let answers = sent.map { harness.send(String($0), from: 1) }
-    // A carriage return and a line feed are one character.
+    // Swift treats CRLF as a single `Character`.
     #expect(answers.joined() == "+OK\r\n$5\r\nhello\r\n")
   }
 

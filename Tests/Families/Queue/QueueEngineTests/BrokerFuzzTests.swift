@@ -5,7 +5,7 @@ import Testing
 
 @testable import QueueEngine
 
-/// Whatever is typed, in whatever order: there is an answer, and the broker goes on.
+/// Any sequence of input lines gets responses and leaves the broker usable.
 @Suite struct BrokerFuzzTests {
   private static let names = ["a", "b", "amq.topic", "amq.direct", "x", "guest", "/", "c", "''"]
   private static let values = [
@@ -34,7 +34,8 @@ import Testing
     "\\view queue.rates", "\\prove", "\\close B", "\\recovery",
   ]
 
-  /// How the broker reports an internal failure. The disk never fails here, so each is a bug.
+  /// Messages with which the broker reports an internal failure. The disk never fails here, so each
+  /// indicates a bug.
   private static let failures = [
     "ERROR 541:", "ERROR device:", "ERROR damaged:", "ERROR corruption:", "a disk write failed",
   ]
@@ -81,7 +82,7 @@ import Testing
     }
   }
 
-  /// The broker still responds, and a restart keeps its virtual hosts and users.
+  /// Checks that the broker still responds, and that a restart keeps its virtual hosts and users.
   private static func complaintAboutRestart(of harness: FamilyHarness) -> String? {
     func definitions() -> [Substring] {
       // Lines with a prompt are events of other sessions.

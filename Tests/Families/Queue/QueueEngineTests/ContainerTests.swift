@@ -3,7 +3,7 @@ import Testing
 
 @testable import QueueEngine
 
-/// The broker's containers against arrays.
+/// Compares the broker's containers with arrays.
 @Suite struct ContainerTests {
   @Test func `a deque inserts and removes at any index`() {
     var random = SeededRandom(seed: 1)

@@ -5,7 +5,7 @@ import Testing
 
 @testable import QueueEngine
 
-/// Extreme durations, and time that is interrupted.
+/// Extreme durations and interrupted expiry.
 @Suite struct ExpiryTests {
   private static let century = "\\advance 3153600000000"
 

@@ -4,7 +4,7 @@ import Testing
 
 @testable import QueueEngine
 
-/// What RabbitMQ promises, counted while the power fails.
+/// Checks RabbitMQ's delivery guarantees across broker crashes.
 @Suite struct GuaranteeTests {
   @Test func `messages come as often as was promised, and in order`() throws {
     var totals = Run.Totals()
@@ -17,8 +17,8 @@ import Testing
   }
 }
 
-/// A broker whose power fails, a publisher that waits for confirms, and two consumers: one settles
-/// what it has worked on, the other is sent messages that count as settled.
+/// A broker that crashes at random, a publisher that waits for confirms, and two consumers: one
+/// acknowledges manually after processing, and the other uses automatic acknowledgment.
 private final class Run {
   struct Totals: CustomStringConvertible {
     var confirmedCount = 0, deliveredCount = 0, redeliveredCount = 0, crashCount = 0
@@ -36,18 +36,18 @@ private final class Run {
   private var engine: QueueEngine
   private var sessions: [String: any Session] = [:]
   private var lastNumber = 0
-  /// Confirmed, by queue.
+  /// Confirmed message numbers, by queue.
   private var confirmed: [String: Set<Int>] = ["work": [], "auto": []]
-  /// How often a message came, by queue.
+  /// The delivery count of each message, by queue.
   private var seen: [String: [Int: Int]] = ["work": [:], "auto": [:]]
   private var held: [(tag: Int64, number: Int)] = []
-  /// The newest message that came for the first time, by queue.
+  /// The number of the latest first-time delivery, by queue.
   private var newest = ["work": 0, "auto": 0]
-  /// Acknowledged, and on the disk.
+  /// Messages whose acknowledgment is durable.
   private var settled: Set<Int> = []
   private var fault: String?
 
-  /// - Parameter isStrict: every change waits for the disk.
+  /// - Parameter isStrict: whether every change is synced to disk before it returns.
   init(isStrict: Bool, seed: UInt64) throws {
     self.isStrict = isStrict
     self.seed = seed
@@ -89,7 +89,7 @@ private final class Run {
       }
       read(&totals)
     }
-    // At last everything is worked on.
+    // Finally, process all outstanding deliveries.
     while fault == nil, !held.isEmpty {
       try settle(&random)
       read(&totals)
@@ -143,7 +143,7 @@ private final class Run {
     }
   }
 
-  /// Takes what the broker has sent.
+  /// Consumes and checks the broker's deliveries.
   private func read(_ totals: inout Totals) {
     for case .pushed(.record(let record), _) in engine.events.take() {
       guard case .text(let queue)? = record[field: "deliver"],

@@ -102,7 +102,7 @@ struct RequestTests {
     #expect(!harness.run("rabbitmqctl export_definitions").contains("typed"))
   }
 
-  /// The results are those of RabbitMQ 3.10.
+  /// The expected results come from RabbitMQ 3.10.
   @Test func `a headers exchange compares values, not wire types`() {
     let cases: [(FieldValue, FieldValue, Bool)] = [
       (.integer(5, .int8), .integer(5, .uint32), true), (.timestamp(5), .float(5), true),

@@ -5,7 +5,7 @@ import Testing
 @testable import QueueEngine
 
 @Suite struct RoutingTests {
-  /// What AMQP says of patterns, word by word.
+  /// A reference implementation of AMQP topic matching, word by word.
   private static func matches(_ pattern: ArraySlice<String>, _ key: ArraySlice<String>) -> Bool {
     guard let first = pattern.first else { return key.isEmpty }
     if first == "#" {

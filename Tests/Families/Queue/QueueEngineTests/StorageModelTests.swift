@@ -5,13 +5,13 @@ import Testing
 
 @testable import QueueEngine
 
-/// Message lists, pages, the journal and checkpoints together, against arrays of messages.
+/// Compares message lists, pages, the journal and checkpoints together with arrays of messages.
 ///
 /// The queue is lazy, so a few large bodies are enough to make it write pages.
 @Suite struct StorageModelTests {
   fileprivate enum Operation {
     case publish(sizes: [Int], priority: Int, isPersistent: Bool)
-    /// Fetches messages that are acknowledged at once, or held.
+    /// Fetches messages, and either acknowledges them immediately or leaves them unacknowledged.
     case get(count: Int, isHeld: Bool)
     case settle(position: Int, isRequeued: Bool)
     case purge, recreate, checkpoint, image, restart, crash, undo
@@ -88,7 +88,7 @@ private final class ModelRun {
   }
 
   private struct State {
-    /// In the order of delivery.
+    /// Ready messages, in delivery order.
     var ready: [Item] = [] {
       didSet { ready.sort { ($1.priority, $0.id) < ($0.priority, $1.id) } }
     }
@@ -100,7 +100,7 @@ private final class ModelRun {
 
   private let host: EngineHost
   private var state = State()
-  /// The state before each step that `\undo` takes back.
+  /// The state before each step that `\undo` can revert.
   private var history: [State] = []
   private var lastID = 0
 
@@ -171,7 +171,7 @@ private final class ModelRun {
     [UInt8](repeating: UInt8(0x61 + id % 26), count: sizeBytes)
   }
 
-  /// The first invariant that does not hold. It reads pages without changing the lists.
+  /// Returns the first violated invariant. Reads pages without changing the lists.
   func complaint() throws -> String? {
     let broker = try broker
     let queue = try #require(broker.hosts["/"]?.queues["q"])

@@ -4,7 +4,8 @@ import Testing
 
 @testable import QueueEngine
 
-/// `rabbitmqctl` and `rabbitmqadmin` honor an option, or refuse the line before doing anything.
+/// `rabbitmqctl` and `rabbitmqadmin` either honor an option or reject the command before doing
+/// anything.
 @Suite struct ToolOptionTests {
   private let harness: FamilyHarness
 

@@ -30,7 +30,8 @@ struct AMQPConnectionTests {
 
   private func text(_ text: String) -> [UInt8] { [UInt8(text.utf8.count)] + Array(text.utf8) }
 
-  /// Methods as `50.11`, closes as `channel 403` or `connection 320`, and bodies as they are.
+  /// Sends `bytes` and describes the response frames: methods as `50.11`, closes as `channel 403`
+  /// or `connection 320`, and bodies verbatim.
   private func send(_ bytes: [UInt8], from id: Int) -> [String] {
     var (names, rest) = ([String](), harness.send(bytes, from: id))
     while rest.count > 7 {
@@ -53,7 +54,7 @@ struct AMQPConnectionTests {
     return id
   }
 
-  /// `start-ok`, `tune-ok` and `open`.
+  /// Builds the `start-ok`, `tune-ok` and `open` frames.
   private func login(
     _ user: String, _ password: String, capability: String = "authentication_failure_close",
     heartbeatSeconds: UInt8 = 0
@@ -67,7 +68,7 @@ struct AMQPConnectionTests {
     return frame(0, start) + tune + frame(0, [0, 10, 0, 40] + text("shop") + [0, 0])
   }
 
-  /// A connection of `ann` to `shop`, with channel 1.
+  /// Connects as `ann` to the virtual host `shop` and opens channel 1.
   private func connect() -> Int {
     let id = greet()
     #expect(send(login("ann", "secret") + open(1), from: id) == ["10.30", "10.41", "20.11"])

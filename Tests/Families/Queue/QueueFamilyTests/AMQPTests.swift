@@ -4,7 +4,7 @@ import ServerKit
 import Testing
 
 struct AMQPTests {
-  /// A method's frame.
+  /// Builds a frame, by default a method frame.
   private func frame(_ channel: UInt8, _ payload: [UInt8], type: UInt8 = 1) -> [UInt8] {
     [type, 0, channel, 0, 0, UInt8(payload.count >> 8), UInt8(payload.count & 0xFF)] + payload
       + [0xCE]
@@ -12,7 +12,8 @@ struct AMQPTests {
 
   private func text(_ text: String) -> [UInt8] { [UInt8(text.utf8.count)] + Array(text.utf8) }
 
-  /// The classes and methods of frames, `50.11` for `queue.declare-ok`; messages as `body`.
+  /// Describes each frame: a method by its class and method IDs (`50.11` for `queue.declare-ok`),
+  /// and a message by its body.
   private func names(_ bytes: [UInt8]) -> [String] {
     var names: [String] = []
     var index = 0
@@ -29,7 +30,7 @@ struct AMQPTests {
     return names
   }
 
-  /// A client that has logged in and opened channel 1.
+  /// Returns a harness whose client has logged in and opened channel 1.
   private func harness() -> Harness {
     let harness = Harness([queueFamily])
     harness.open(1, "queue")
@@ -108,7 +109,7 @@ struct AMQPTests {
     let harness = harness()
     let look = frame(1, [0, 50, 0, 10, 0, 0] + text("nope") + [1, 0, 0, 0, 0])
     #expect(names(harness.send(look, from: 1)) == ["20.40"])
-    // What it says now does not count, until it has agreed.
+    // The channel ignores further methods until the client sends `close-ok`.
     #expect(names(harness.send(declare("jobs"), from: 1)) == [])
     let again = frame(1, [0, 20, 0, 41]) + frame(1, [0, 20, 0, 10, 0])
     #expect(names(harness.send(again + declare("jobs"), from: 1)) == ["20.11", "50.11"])

@@ -9,13 +9,14 @@ import Topologies
 
 @testable import Workbench
 
-/// The management HTTP API. The statuses, and the values that RabbitMQ also has, are those of
-/// RabbitMQ 3.10.8.
+/// Tests of the management HTTP API. The expected statuses, and the values of fields that RabbitMQ
+/// also has, come from RabbitMQ 3.10.8.
 struct QueueManagementTests {
   private let harness = Harness([queueFamily])
   private static let fetch = #"{"count":5,"ackmode":"ack_requeue_true","encoding":"auto"}"#
 
-  /// The whole response to a request such as `PUT /queues/v/q {}`, on a new connection.
+  /// Sends a request such as `PUT /queues/v/q {}` on a new connection, and returns the whole
+  /// response.
   private func response(
     _ line: String, as login: String? = "guest:guest", type: String = "application/json",
     header: String = "Accept: */*"

@@ -4,7 +4,7 @@ import Testing
 
 @testable import SQLEngine
 
-/// Shortcuts for whole batches give the results of working row by row.
+/// Batch fast paths give the same results as row-by-row evaluation.
 @Suite struct BatchTests {
   @Test(arguments: [(columnCount: 1, letterCount: 3), (2, 3), (2, 11), (2, 26), (4, 2), (5, 2)])
   func `flags are numbered in the order of their appearance`(columnCount: Int, letterCount: Int) {
@@ -26,7 +26,7 @@ import Testing
     }
   }
 
-  /// The expected values are PostgreSQL's.
+  /// The expected values come from PostgreSQL.
   @Test(arguments: [
     ("sum(v)", "48128.00"), ("sum(v * 1000000000)", "48128000000000.00"),
     ("sum(v * v * v * v)", "452732124546048.00000000"),

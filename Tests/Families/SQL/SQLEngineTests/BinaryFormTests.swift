@@ -4,9 +4,9 @@ import Testing
 
 @testable import SQLEngine
 
-/// Values in binary as PostgreSQL 15 sends them.
+/// The binary wire format of values, as PostgreSQL 15 sends it.
 @Suite struct BinaryFormTests {
-  /// A type, a value as text, its bytes.
+  /// Test cases: a type, a value in text format, and its binary format in hex.
   private static let rows: [(type: String, text: String, bytes: String)] = [
     ("bool", #"t"#, "01"),
     ("int2", #"-2"#, "fffe"),
@@ -83,7 +83,7 @@ import Testing
     #expect(String(decoding: printed, as: UTF8.self) == text)
   }
 
-  /// As pg_type has it: `_int4` for `int4[]`.
+  /// Returns the type's name in pg_type, such as `_int4` for `int4[]`.
   private static func name(of type: String) -> String {
     let name = type.prefix { $0 != "(" && $0 != "[" }.filter { $0 != "\"" }
     return type.hasSuffix("[]") ? "_" + name : name
@@ -101,7 +101,7 @@ import Testing
       }
       for id in ids {
         var context = EvaluationContext()
-        // An error or a value that can be printed; never a crash.
+        // Decoding may fail or return a printable value, but must not crash.
         if let value = try? BinaryReader.value(bytes, as: SQLType(id), &context) {
           _ = try? TextForm.printed(value, as: SQLType(id), &context)
         }

@@ -4,9 +4,9 @@ import Testing
 
 @testable import SQLEngine
 
-/// Every kind of object is the same after the database was opened again.
+/// Every kind of catalog object is unchanged after the database is reopened.
 @Suite struct CatalogDurabilityTests {
-  /// One object of each kind, in all their forms, some of them changed later.
+  /// Creates one object of each kind in all its variants, and then alters some of them.
   static let definitions = [
     "CREATE SCHEMA s", "CREATE TYPE mood AS ENUM ('sad', 'ok', 'happy')",
     "CREATE TYPE pair AS (a int, b text)",
@@ -91,8 +91,8 @@ import Testing
     harness.engine.database.catalog.sorted.filter(\.isLogged)
   }
 
-  /// All parts of an object, less the places in the text that it was written in; sorted, as parts
-  /// of dictionaries have no order.
+  /// Returns an object's reflected fields without source positions. They are sorted because
+  /// dictionary order is undefined.
   private static func parts(_ object: CatalogObject) -> [String] {
     var text = ""
     dump(object, to: &text)

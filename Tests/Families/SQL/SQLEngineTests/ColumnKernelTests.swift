@@ -4,7 +4,7 @@ import Testing
 
 @testable import SQLEngine
 
-/// What works on whole columns gives what values one by one would give.
+/// Column kernels give the same results as value-by-value evaluation.
 @Suite struct ColumnKernelTests {
   private static let seeds = Effort.seeds(1, from: 1)
 
@@ -13,7 +13,7 @@ import Testing
     [.int4, .int4, .int4, .int4], [.float8], [.text, .text, .int4], [.citext], [.bool, .numeric],
   ]
 
-  /// Keys of all forms, with values that move them from one form to the next.
+  /// Covers every key representation, with values that force a switch to the next one.
   @Test(arguments: seeds)
   func `equal keys have one number, in the order in which they came`(seed: UInt64) {
     var random = SeededRandom(seed: seed)
@@ -78,7 +78,7 @@ import Testing
     #expect(IntegerBits(values + [.min, .max]) == nil)
   }
 
-  /// As a column of the result a condition is computed for every row, and picks none.
+  /// In the select list, the condition is evaluated for every row instead of as a filter.
   @Test(arguments: seeds)
   func `a condition picks the rows in which it is true`(seed: UInt64) throws {
     var random = SeededRandom(seed: seed)
@@ -106,21 +106,22 @@ import Testing
     #expect(harness.run("INSERT INTO w VALUES " + rows.joined(separator: ", ")) == "INSERT 0 200")
     for _ in 0..<60 {
       let text = condition(0)
-      // As a regular expression, LIKE goes another way.
+      // The equivalent regular expression uses a different code path from LIKE.
       let byRow = text.replacing("LIKE", with: "~").replacing("%", with: ".*")
       let due = harness.rows("SELECT id, \(byRow) FROM w").filter { $0.hasSuffix("|t") }
       #expect(harness.rows("SELECT id, true FROM w WHERE \(text)") == due, "seed \(seed): \(text)")
     }
   }
 
-  /// Columns whose bounds say that all results are small, or don't, against numbers of any size.
+  /// Compares columns whose bounds do or do not rule out overflow with arbitrary-precision
+  /// arithmetic.
   @Test(arguments: [0, 1_000, 2_199_023_255_551, 2_199_023_255_552, 499_999_999_999_999_999])
   func `sums and products of columns are those of their values`(largest: Int) throws {
     let harness = try Harness()
     _ = harness.run(
       "CREATE TABLE n AS SELECT i % 3 AS g, \(largest)::numeric * (1 - i % 2 * (i % 3))"
         + " AS a, (i % 5 - 2)::numeric AS b FROM generate_series(1, 2500) AS i")
-    // With thirty digits behind the point no number has the small form.
+    // With a scale of 30, no number fits the small representation.
     let wide = "(SELECT g, a::numeric(60, 30) AS a, b::numeric(60, 30) AS b FROM n) AS n"
     let sums = ["a", "a + a", "b - a", "a * b", "a * a"].map { "round(sum(\($0)))" }
     let query = "SELECT \(sums.joined(separator: ", ")), round(avg(a)) FROM "
@@ -149,7 +150,7 @@ import Testing
     #expect(error?.context == "COPY t, line 2, column day: \"soon\"")
   }
 
-  /// Data of COPY, its options, and the rows that come of it.
+  /// COPY cases: options, input data and the expected rows.
   private static let copies: [(options: String, data: String, rows: [String])] = [
     ("", "1\ta b\n2\t\\N\n", ["1|a b", "2|-"]),
     ("", "1\ta\\tb\\\\\\x\n2\t\n3\t\\NN", ["1|a\tb\\x", "2|", "3|NN"]),

@@ -4,9 +4,9 @@ import Testing
 
 @testable import SQLEngine
 
-/// Definitions and changes of rows by three sessions, with rollbacks, savepoints, crashes and
-/// reopenings: what the engine keeps stays in order after each, and a crash loses nothing that was
-/// committed and keeps nothing that was not.
+/// Runs random DDL and DML in three sessions, with rollbacks, savepoints, crashes and reopening.
+/// The engine's invariants must hold after each step, and a crash must preserve exactly the
+/// committed state.
 @Suite struct DefinitionPropertyTests {
   private static let tables = ["t1", "t2", "p"]
   private static let columns = ["a", "b", "c", "d"]
@@ -20,7 +20,7 @@ import Testing
     case 3: return "A: VACUUM"
     case 4: return "B: VACUUM \(table)"
     case 5: return "C: ANALYZE \(table)"
-    // Enough changes for the VACUUM that nobody asks for.
+    // Enough changes to trigger autovacuum.
     case 6, 7: return "A: INSERT INTO \(table) (a) SELECT n FROM generate_series(40, 80) AS n"
     case 8, 9: return "A: UPDATE \(table) SET c = 2 WHERE a > 30"
     case 10: return "A: DELETE FROM \(table) WHERE a > 50"
@@ -112,7 +112,7 @@ import Testing
     }
   }
 
-  /// What is committed, as a session sees it that has no part in it.
+  /// Returns the committed state, as seen by a separate session.
   private static func picture(of harness: Harness) -> [String] {
     var lines = harness.rows(
       "SELECT relname, relkind, relnatts FROM pg_class WHERE relnamespace = 2200 ORDER BY 1, 2")
@@ -134,7 +134,7 @@ import Testing
     for operation in operations {
       count += 1
       let isCrash = operation == "crash" || operation == "reopen"
-      // A lock that somebody holds would make the picture wait.
+      // Close the sessions first, since their locks would block `committedState`.
       if isCrash { for name in ["A", "B", "C"] { harness.closeSession(name) } }
       let before = isCrash ? picture(of: harness) : []
       let answer = harness.run(operation)

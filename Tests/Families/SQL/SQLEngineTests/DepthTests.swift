@@ -5,9 +5,9 @@ import Testing
 
 @testable import SQLEngine
 
-/// Statements of any depth are answered or refused, and never run out of stack.
+/// Statements of any nesting depth succeed or fail with an error, and never overflow the stack.
 @Suite struct DepthTests {
-  /// How something is nested: what stands before, within and behind, for each level.
+  /// Generators that each build a statement nested to the given depth.
   private static let shapes: [@Sendable (Int) -> String] = [
     { "SELECT " + Array(repeating: "1", count: $0).joined(separator: " + ") },
     { "SELECT " + Array(repeating: "'a'", count: $0).joined(separator: " || ") },
@@ -56,7 +56,7 @@ import Testing
     }
   }
 
-  /// Definitions that hold something nested.
+  /// Generators of DDL statements that store a nested expression or query.
   private static let definitions: [@Sendable (Int) -> String] = [
     { "CREATE VIEW v AS SELECT " + chain("'a'", " || ", $0) + " AS s" },
     { "CREATE VIEW v AS " + chain("SELECT 1 AS x", " UNION ALL ", $0) },

@@ -5,15 +5,17 @@ import Testing
 
 @testable import SQLEngine
 
-/// What `pg_dump` writes is taken as it is.
+/// `pg_dump` output loads unmodified.
 @Suite struct DumpTests {
-  /// Made by pg_dump 15.20 from a database with one of everything that it writes in its own way.
+  /// Returns pg_dump 15.20 output for a database with one of each object that pg_dump treats
+  /// specially.
   private static func dump() throws -> [UInt8] {
     let folder = URL(filePath: #filePath).deletingLastPathComponent()
     return Array(try Data(contentsOf: folder.appending(path: "Scripts/shop.dump.sql")))
   }
 
-  /// Runs a script as a terminal does, which keeps comments and its own commands to itself.
+  /// Runs a script and returns its errors. Like psql, it does not send comments or backslash
+  /// commands to the server.
   private static func errors(_ script: [UInt8], _ session: any Session) -> [String] {
     var errors: [String] = []
     var rest = script[...]
@@ -57,7 +59,7 @@ import Testing
     }
   }
 
-  /// One of everything that a dump has to say in a way of its own.
+  /// Creates one of each object that needs special syntax in a dump.
   private static let things = """
     CREATE ROLE ada;
     CREATE TABLE "none" ();

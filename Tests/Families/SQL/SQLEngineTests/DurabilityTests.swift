@@ -4,11 +4,10 @@ import Testing
 
 @testable import SQLEngine
 
-/// What was acknowledged is there after any fault and any crash, and nothing that was not
-/// committed.
+/// After any disk fault or crash, acknowledged commits are present and uncommitted changes are not.
 @Suite struct DurabilityTests {
-  /// Transfers of two sessions side by side: commits, rollbacks, savepoints, statements that fail,
-  /// definitions in transactions, sequences, and checkpoints in the middle of all that.
+  /// Concurrent transfers in two sessions, with commits, rollbacks, savepoints, failing statements,
+  /// transactional DDL, sequences and interleaved checkpoints.
   static let workload: [String] = {
     var lines = [
       "CREATE TABLE accounts (id int PRIMARY KEY, balance int NOT NULL CHECK (balance >= 0))",
@@ -41,14 +40,14 @@ import Testing
     return lines
   }()
 
-  /// What is committed; the sum of the balances is checked on the way.
+  /// Returns the committed state, including the sum of the balances for `sumViolation` to check.
   private static func contents(_ harness: Harness) -> [String] {
     let queries = [
       "SELECT id, balance FROM accounts ORDER BY id", "SELECT sum(balance) FROM accounts",
       "SELECT * FROM history ORDER BY id", "SELECT x FROM t0", "SELECT x FROM t1",
       "SELECT x FROM t2", "SELECT x FROM t3",
     ]
-    // A table that is only begun is not there for others, or empty for them.
+    // To other sessions, an uncommitted table is either missing or empty.
     return queries.map { query in
       harness.rows(query).filter { !$0.hasPrefix("42P01") }.joined(separator: "; ")
     }
@@ -95,8 +94,8 @@ import Testing
     print("sql crashes: \(report.trialCount) crash points recovered")
   }
 
-  /// Transactions in two phases: one that has defined something, one that is rolled back, and one
-  /// that is still undecided at the end.
+  /// A two-phase commit workload. One prepared transaction runs DDL, one is rolled back, and one is
+  /// still in doubt at the end.
   static let preparing = [
     "CREATE TABLE stock (id int PRIMARY KEY, n int)",
     "INSERT INTO stock SELECT n, 10 FROM generate_series(1, 4) AS n", "A: BEGIN",
@@ -110,7 +109,7 @@ import Testing
     "B: INSERT INTO made VALUES (3)", "B: PREPARE TRANSACTION 'd'",
   ]
 
-  /// Whatever fails between PREPARE and COMMIT PREPARED, and wherever the power is cut.
+  /// Covers disk faults and crashes at any point between PREPARE and COMMIT PREPARED.
   @Test
   func `what is prepared stays so until it is decided, and then all of it holds or nothing`()
     throws
@@ -169,7 +168,7 @@ import Testing
     #expect(complaint == nil)
   }
 
-  /// A checkpoint and a log of a few hundred bytes each.
+  /// A workload that produces a checkpoint and a log of a few hundred bytes each.
   private static let small = [
     "CREATE TABLE a (x int PRIMARY KEY, y text)", "INSERT INTO a VALUES (1, 'one'), (2, 'two')",
     "checkpoint", "UPDATE a SET y = 'eins' WHERE x = 1", "CREATE TABLE b (z numeric DEFAULT 1.5)",

@@ -4,9 +4,10 @@ import Testing
 
 @testable import SQLEngine
 
-/// What earlier releases have written in another way does what it says.
+/// Catalog entries in the formats of earlier releases still work.
 @Suite struct EarlierReleaseTests {
-  /// Changes an entry of the catalog to what an earlier release would have written, and opens that.
+  /// Rewrites catalog entries as an earlier release would have stored them, then reopens the
+  /// database.
   private static func rewrite(
     _ kind: CatalogEntry.Kind, in harness: Harness, _ edit: (inout CatalogEntry) -> Void
   ) throws {

@@ -6,8 +6,8 @@ import Testing
 
 @testable import SQLEngine
 
-/// Whatever two sessions are told, each statement ends with an answer or with one of PostgreSQL's
-/// errors, and all that the engine keeps stays in order.
+/// Any statement from two sessions ends with a result or a PostgreSQL error, and the engine's
+/// invariants hold.
 @Suite struct EngineFuzzTests {
   private static let seeds = [
     "CREATE TABLE t (a int PRIMARY KEY, b text DEFAULT 'x', c numeric(8,2) CHECK (c > 0))",
@@ -25,7 +25,7 @@ import Testing
     "DROP TABLE t CASCADE", "VACUUM t", "ANALYZE", "TRUNCATE t", "EXPLAIN SELECT * FROM t",
   ]
 
-  /// Values at the edges, to be put in a value's place.
+  /// Edge-case values to substitute into statements.
   private static let values = [
     "NULL", "0", "-1", "1", "2147483647", "-2147483648", "9223372036854775807", "1e308", "'NaN'",
     "'infinity'::float8", "''", "'{}'", "'{1,2}'", "ARRAY[1,2]", "ROW(1,2)", "(SELECT 1)", "now()",
@@ -71,7 +71,7 @@ import Testing
     }
   }
 
-  /// Runs a statement to the end of its rows.
+  /// Runs a statement and reads its rows. Returns a description of any internal or unknown error.
   private static func run(_ text: String, in session: any Session) -> String? {
     do throws(EngineError) {
       guard case .rows(let source) = try session.execute(text) else { return nil }
@@ -84,7 +84,7 @@ import Testing
     }
   }
 
-  /// A statement with some of its words replaced, doubled, exchanged or taken out.
+  /// Returns the statement with some words replaced, duplicated, swapped or removed.
   private static func mutated(
     _ statement: String, _ script: [String], _ random: inout SeededRandom
   ) -> String {
@@ -122,7 +122,8 @@ import Testing
   }
 }
 
-/// Interrupts a statement that takes long, and ends the process at one that does not hear it.
+/// Interrupts a long-running statement, and terminates the process if the statement ignores the
+/// interrupt.
 private final class Watch: Sendable {
   private struct State {
     var text = ""

@@ -1,4 +1,5 @@
-/// Formatting, regular expressions, jsonpath and what else came with them; as ``functionRows``.
+/// Test cases for formatting, regular expressions, jsonpath and other functions, in the format of
+/// ``functionRows``.
 let formattingRows = #"""
   to_char|timestamp:2001-02-03 04:05:06.789|text:FMDay, DDth Month YYYY HH12:MI:SS.MS AM → Saturday, 03rd February  2001 04:05:06.789 AM
   to_char|timestamp:0044-03-15 12:00:00 BC|text:YYYY BC, CC, Y,YYY, IYYY-IW-ID, J → 0044 BC, -01, 0,044, 0044-11-5, 1705428

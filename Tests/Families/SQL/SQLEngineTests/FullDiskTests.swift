@@ -4,7 +4,7 @@ import Testing
 
 @testable import SQLEngine
 
-/// A disk that is full refuses who writes, and nobody else; what makes room works on it.
+/// A full disk fails only writes, and statements that free space still work.
 @Suite struct FullDiskTests {
   private static let block =
     "INSERT INTO big SELECT n, repeat('x', 1000) FROM generate_series(1, 20) AS n"
@@ -25,7 +25,7 @@ import Testing
     #expect(kept == ["\(count)"])
     #expect(harness.rows("SELECT * FROM small") == ["1"])
     #expect(harness.run("advance 300") == "")
-    // Who was in a transaction still is.
+    // Session A's open transaction is unaffected.
     #expect(harness.run("A: INSERT INTO small VALUES (3)") == "INSERT 0 1")
     #expect(harness.run("TRUNCATE big") == "TRUNCATE TABLE")
     #expect(harness.run("CHECKPOINT") == "CHECKPOINT")
@@ -55,7 +55,7 @@ import Testing
   }
 }
 
-/// A disk in memory that has only so much room.
+/// An in-memory disk with limited capacity.
 private final class LimitedDisk: Disk {
   private let disk = MemoryDisk()
   let sizeBytesMax: Int
@@ -106,7 +106,7 @@ private final class LimitedFile: DiskFile {
     try file.read(at: offset, count: count)
   }
 
-  /// Writes what there is room for, as POSIX does.
+  /// Writes as many bytes as fit, like a POSIX short write.
   func write(_ bytes: UnsafeRawBufferPointer, at offset: Int) throws(DiskError) {
     let room = try file.sizeBytes + disk.freeSizeBytes() - offset
     let part = min(bytes.count, max(0, room))

@@ -1,5 +1,5 @@
-/// `name|type:text|…`: a function called, or an operator applied.
-/// An arrow before what PostgreSQL 15 answers; `!` before its SQLSTATE and message.
+/// Test cases for functions and operators, written `name|type:text|…`. PostgreSQL 15's result
+/// follows the arrow, and `!` introduces an SQLSTATE and error message.
 let functionRows = #"""
   lpad|text:hi|int4:5 →    hi
   lpad|text:hi|int4:5|text:xy → xyxhi

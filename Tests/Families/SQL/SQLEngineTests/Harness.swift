@@ -4,8 +4,8 @@ import TestKit
 
 @testable import SQLEngine
 
-/// A sql engine on a disk in memory and a clock that stands still, driven by statements and
-/// answering with what a terminal without colours shows.
+/// A sql engine on an in-memory disk with a manual clock. It takes statements and returns uncolored
+/// terminal output.
 final class Harness {
   let disk: any Disk
   let clock = VirtualClock()
@@ -27,13 +27,13 @@ final class Harness {
         time: clock, disk: disk, budget: budget, seed: seed))
   }
 
-  /// Opens the engine anew over what its disk holds.
+  /// Reopens the engine from its disk.
   func reopen() throws(EngineError) {
     sessions = [:]
     engine = try SQLEngine(environment: engine.environment)
   }
 
-  /// Empties everything.
+  /// Clears the disk and reopens the engine.
   func reset() throws(EngineError) {
     do throws(DiskError) { try disk.restore(DiskImage()) } catch { throw .device(error) }
     try reopen()
@@ -50,9 +50,10 @@ final class Harness {
     sessions.removeValue(forKey: name)?.close()
   }
 
-  /// Runs one statement, `B: SELECT 1` in session B, `advance 500` (ms) on the clock, `crash`,
-  /// `reopen`, `checkpoint`, `settle`, `recovery`, `why [SESSION]` and `view TOPIC …` on the
-  /// engine; answers with what a terminal shows, then with waits that have ended.
+  /// Runs one line and returns its terminal output, followed by the results of completed waits. `B:
+  /// SELECT 1` runs in session B, and `advance 500` advances the clock by 500 ms. `crash`,
+  /// `reopen`, `checkpoint`, `settle`, `recovery`, `why [SESSION]` and `view TOPIC …` act on the
+  /// engine.
   func run(_ line: String) -> String {
     do throws(EngineError) {
       return try answer(to: line)
@@ -108,7 +109,7 @@ final class Harness {
     return (lines + news()).joined(separator: "\n")
   }
 
-  /// Rows as lines, or the error.
+  /// Returns the statement's rows, one line each, or its error.
   func rows(_ statement: String, in name: String = "probe") -> [String] {
     do throws(EngineError) {
       guard case .rows(let source) = try session(name).execute(statement) else { return [] }
@@ -128,7 +129,7 @@ final class Harness {
     }
   }
 
-  /// Answers of waits that have ended.
+  /// Returns the results of completed waits, labeled by session.
   private func news() -> [String] {
     engine.events.take().compactMap { event in
       guard case .finished(let wait) = event else { return nil }

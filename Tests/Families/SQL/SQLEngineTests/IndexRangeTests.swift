@@ -4,7 +4,7 @@ import Testing
 
 @testable import SQLEngine
 
-/// An index scan finds the rows of a sequential scan, and reads few others.
+/// An index scan finds the same rows as a sequential scan, and reads few others.
 @Suite struct IndexRangeTests {
   private static let directions = ["", "DESC", "NULLS FIRST", "DESC NULLS LAST"]
 

@@ -4,9 +4,9 @@ import Testing
 
 @testable import SQLEngine
 
-/// Whatever is typed, reading, casting, formatting and matching end with a value or an error.
+/// Parsing, casting, formatting and matching return a value or an error for any input.
 @Suite struct InputFuzzTests {
-  /// Texts of all types to be mutated.
+  /// Sample literals of all types, used as seeds for mutation.
   private static let samples = [
     "12", "-1.5e10", "NaN", "infinity", "t", "\\xdeadbeef", "2001-02-03 04:05:06.789+02",
     "January 8, 99 BC", "P1Y2M3DT4H5M6.7S", "1 year 2 mons -3 days 04:05:06", "{1,{2},NULL}",
@@ -45,7 +45,8 @@ import Testing
       guard let value = try? TextForm.parse(text, as: type, &context),
         let printed = try? TextForm.printed(value, as: type, &context)
       else { return nil }
-      // Names of things are cut, and "char" is one byte of a character.
+      // Skip types that do not round-trip: `name` is truncated, and "char" keeps only one byte of a
+      // character.
       if [.name, .internalChar, .time, .timetz, .void].contains(type.id) { return nil }
       guard let again = try? TextForm.parse(printed, as: type, &context),
         let second = try? TextForm.printed(again, as: type, &context)

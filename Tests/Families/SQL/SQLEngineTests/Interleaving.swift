@@ -3,9 +3,9 @@ import TestKit
 
 @testable import SQLEngine
 
-/// Several sessions whose statements are run in a random order, each waiting as it must.
+/// Runs the statements of several sessions in a random order, honoring lock waits.
 final class Interleaving {
-  /// One statement, and what a table in memory would answer.
+  /// One statement, which can also be applied to an in-memory model of the table.
   enum Step: Equatable {
     case read(id: Int)
     case sum
@@ -23,7 +23,7 @@ final class Interleaving {
       }
     }
 
-    /// Carries the step out on a model; nil if a key is taken.
+    /// Applies the step to the model and returns the expected result, or nil for a duplicate key.
     func apply(to table: inout [Int: Int]) -> String? {
       switch self {
       case .read(let id): return table[id].map(String.init) ?? ""
@@ -41,7 +41,7 @@ final class Interleaving {
     }
   }
 
-  /// A session's transaction and how far it has come.
+  /// A session's transaction and its progress.
   struct Actor {
     var name: String
     var steps: [Step]
@@ -72,7 +72,7 @@ final class Interleaving {
     return try text(of: try session.execute(sql))
   }
 
-  /// - Returns: nil if the statement waits.
+  /// - Returns: nil if the statement is blocked.
   private func text(of outcome: Outcome) throws(EngineError) -> String? {
     switch outcome {
     case .blocked: return nil
@@ -90,8 +90,8 @@ final class Interleaving {
     }
   }
 
-  /// Runs all to the end in an order that the seed decides.
-  /// - Returns: false if everybody waits.
+  /// Runs all transactions to completion in an order determined by the seed.
+  /// - Returns: false if all remaining sessions are blocked.
   func run(_ random: inout SeededRandom) throws(EngineError) -> Bool {
     while true {
       let ready = actors.indices.filter { actors[$0].outcome == nil && !actors[$0].isBlocked }
@@ -133,7 +133,7 @@ final class Interleaving {
 
   private func end(_ index: Int, _ error: EngineError) {
     actors[index].outcome = error.code
-    // A transaction that has failed is over as soon as its session says so.
+    // A failed transaction ends when its session issues ROLLBACK.
     _ = try? execute(actors[index].name, "ROLLBACK")
   }
 

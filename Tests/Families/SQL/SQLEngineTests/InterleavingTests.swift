@@ -22,8 +22,7 @@ import Testing
     (0..<count).map { _ in (0..<(1 + random.below(4))).map { _ in step(&random) } }
   }
 
-  /// Whether some order of the transactions, run one after the other, gives the same answers and
-  /// the same table.
+  /// Whether some serial order of the transactions gives the same results and the same final table.
   private func isSerial(_ actors: [Interleaving.Actor], _ end: [Int: Int]) -> Bool {
     func search(_ left: [Interleaving.Actor], _ table: [Int: Int]) -> Bool {
       if left.isEmpty { return table == end }

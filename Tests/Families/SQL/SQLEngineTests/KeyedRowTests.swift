@@ -4,7 +4,7 @@ import Testing
 
 @testable import SQLEngine
 
-/// A statement that is repeated finds its row by a shorter way than its plan.
+/// A repeated statement finds its row through a key lookup fast path that bypasses its plan.
 @Suite struct KeyedRowTests {
   private static let statements: [@Sendable (inout SeededRandom) -> String] = [
     { "UPDATE t SET x = x + \($0.below(9)).25 WHERE id = \($0.below(8))" },
@@ -31,7 +31,7 @@ import Testing
     #expect(counts.map(\.keyed).reduce(0, +) > counts.count * Effort.size(short: 0, long: 5))
   }
 
-  /// - Returns: how many statements waited, and how many took the shorter way.
+  /// - Returns: how many statements waited, and how many took the fast path.
   private func compareRuns(seed: UInt64) throws -> (waits: Int, keyed: Int) {
     var random = SeededRandom(seed: seed)
     let (keyed, planned) = (try Harness(seed: seed), try Harness(seed: seed))
@@ -42,7 +42,7 @@ import Testing
       for name in names { _ = keyed.session(name) }
       let answer = keyed.run(line)
       if answer.contains("(blocked)") { waitCount += 1 }
-      // A run whose nodes are counted takes the plan's way.
+      // Only plan execution has a meter, so a run without one took the fast path.
       if let last = (keyed.session() as? SQLSession)?.recorder.lastPlan, last.meter == nil,
         line.hasPrefix("UPDATE"), answer == "UPDATE 1"
       {
@@ -54,7 +54,7 @@ import Testing
     compare(
       "CREATE TABLE t (spare text, id int PRIMARY KEY, n text, a int, b int, x numeric(8,2), "
         + "twice numeric GENERATED ALWAYS AS (2 * x) STORED, UNIQUE (n, a))")
-    // A thousand steps reach each of the upheavals once.
+    // A thousand steps are enough to run each statement in `disruptions` once.
     for step in 1...Effort.size(short: 1_000, long: 2_000) {
       let prefix = ["", "B: ", "C: "][random.below(3)]
       compare(prefix + Self.statements[random.below(Self.statements.count)](&random))

@@ -4,7 +4,7 @@ import Testing
 
 @testable import SQLEngine
 
-/// What is done for large tables alone gives what is done for all.
+/// Optimizations for large tables give the same results as the general code.
 @Suite struct LargeTableTests {
   private static let tables = [
     "CREATE TABLE few (k int, j int, v int)", "CREATE TABLE middle (j int PRIMARY KEY, t text)",
@@ -17,7 +17,7 @@ import Testing
     "DELETE FROM many WHERE id % 4099 = 0", "ANALYZE",
   ]
 
-  /// Each with whether the scan of `many` is told of keys.
+  /// Join queries, each with whether the join keys are pushed down into the scan of `many`.
   private static let joins: [(query: String, isSieved: Bool)] = [
     ("SELECT * FROM many JOIN few USING (k) WHERE many.v < 70", true),
     ("SELECT * FROM many JOIN few USING (k, j)", true),
@@ -67,8 +67,8 @@ import Testing
     #expect(plan.first { $0.contains("Rows Removed") }?.hasSuffix(": 10") == true, "\(plan)")
   }
 
-  /// Integers that become dense and are so no longer, and long keys that an integer leads until one
-  /// does not.
+  /// Covers integer keys that become dense and then sparse, and long keys that an integer column
+  /// identifies until an exception appears.
   @Test(arguments: Effort.seeds(6))
   func `keys keep their numbers from one form to the next`(seed: UInt64) {
     var random = SeededRandom(seed: seed)

@@ -5,7 +5,7 @@ import Testing
 
 @testable import SQLEngine
 
-/// What many rows, statements and writers at once ask of the engine.
+/// Engine behavior under load: many rows, statements and concurrent writers.
 @Suite struct LoadTests {
   @Test func `entries are sorted alike by counting and by comparing`() {
     forAll(seeds: 400) { random in

@@ -15,7 +15,7 @@ import Testing
   }
 
   @Test func `modes conflict as in PostgreSQL's table 13 2`() {
-    // A line for each mode, weakest first: x where it conflicts.
+    // One row per lock mode, weakest first. An `x` marks a conflict.
     let lines = [
       ".......x", "......xx", "....xxxx", "...xxxxx", "..xx.xxx", "..xxxxxx", ".xxxxxxx",
       "xxxxxxxx",
@@ -78,7 +78,7 @@ import Testing
   func `the fast path grants what the table does`(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     let (fast, plain) = (LockManager(), LockManager())
-    // While somebody holds a strong lock, no lock takes the fast path.
+    // While any transaction holds a strong lock, no lock takes the fast path.
     let other = LockTarget.advisory(0, database: 0)
     _ = plain.take(other, .exclusive, owner: 9, part: 0)
     for step in 0..<3_000 {

@@ -5,7 +5,7 @@ import Testing
 
 @testable import SQLEngine
 
-/// What is written to the log reads as what it was; anything else reads as a fault.
+/// Log records round-trip, and malformed bytes produce a decoding error.
 @Suite struct LogCodecTests {
   private static func value(_ random: inout SeededRandom, depth: Int = 0) -> SQLValue {
     let number = Int64(bitPattern: random.next() >> UInt64(random.below(64)))
@@ -86,7 +86,7 @@ import Testing
     return bytes
   }
 
-  /// Reads one value that must be all there is; nil for a fault.
+  /// Decodes one value that must span all of `bytes`. Returns nil on error.
   private static func decoded(_ bytes: [UInt8]) -> SQLValue? {
     bytes.withUnsafeBytes { bytes in
       var reader = RecordReader(bytes)
@@ -162,7 +162,7 @@ import Testing
     }
   }
 
-  /// Payloads of a log with records of every kind.
+  /// Returns the payloads of a log that contains every kind of record.
   private static func records() throws -> [[UInt8]] {
     let memory = MemoryDisk()
     let harness = try Harness(disk: memory)

@@ -5,7 +5,7 @@ import Testing
 
 @testable import SQLEngine
 
-/// Whatever stands in a body, reading and running it ends with an answer or an error.
+/// Parsing and running any function body ends with a result or an error.
 @Suite struct PLpgSQLFuzzTests {
   private static let words = [
     "BEGIN", "END", "IF", "THEN", "ELSE", "ELSIF", "LOOP", "WHILE", "FOR", "IN", "REVERSE", "..",

@@ -118,7 +118,7 @@ import Testing
     return node.isPacked ? 1 : 0
   }
 
-  /// What each kind of search finds for a key.
+  /// Returns the results of each kind of search for `key`.
   private static func search(_ tree: BTreeIndex, _ key: [SQLValue], version: Int) -> [[Int]] {
     var found = [[Int]](repeating: [], count: 4)
     let entry = tree.key(key, version: version)
@@ -210,7 +210,7 @@ import Testing
       #expect(try packedHeap().pages.count { $0.packedColumn(3) != nil } == 2)
     }
     #expect(harness.rows("SELECT count(*) FROM packed") == ["2194"])
-    // Recovery changes values in place.
+    // Recovery rewrites values in place, so that must work on a packed page too.
     let (heap, first) = (try packedHeap(), Heap.firstPackedVersion)
     try #require(heap.versionCount > first + 1)
     heap.rewrite(first, [.int(-1)])

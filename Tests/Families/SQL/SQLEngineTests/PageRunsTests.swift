@@ -4,9 +4,10 @@ import Testing
 
 @testable import SQLEngine
 
-/// Pages that are read in runs give the rows that they give one by one, whenever that is done.
+/// Scanning pages in runs gives the same rows as scanning them one by one, regardless of when the
+/// runs execute.
 @Suite struct PageRunsTests {
-  /// Does the work as soon as it is offered, the opposite of a budget without a second core.
+  /// Runs work as soon as it is offered, whereas a budget without a second core defers it.
   private final class EagerCore: SecondCore {
     var offerCount = 0
     /// If false, the work waits until its result is needed, as it does without a second core.
@@ -30,7 +31,8 @@ import Testing
     "ALTER TABLE many ADD late int", "UPDATE many SET late = 1 WHERE id % 20000 = 0",
   ]
 
-  /// Each with whether it is tested in runs, at least up to a page that it has no loop for.
+  /// Filter conditions, each with whether it is evaluated in runs, at least until a page has no
+  /// specialized loop.
   private static let conditions: [(text: String, hasRuns: Bool)] = [
     ("k < 40 AND v >= 10.5", true), ("k < j OR t = 't3' AND c <> 'c1'", true),
     ("t NOT LIKE '%1%' AND t > 't7'", true), ("k IN (7, 14, NULL) OR t IN ('t1', 'none')", true),
@@ -59,7 +61,7 @@ import Testing
       core.isEager = false
       #expect(harness.run(query + condition) == found, "\(condition)")
       #expect(work == eagerWork, "\(condition)")
-      // IS TRUE is computed value by value.
+      // IS TRUE forces value-by-value evaluation.
       #expect(harness.run(query + "(\(condition)) IS TRUE") == found, "\(condition)")
     }
   }

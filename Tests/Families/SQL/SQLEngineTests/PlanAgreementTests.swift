@@ -5,11 +5,11 @@ import Testing
 @testable import SQLEngine
 
 /// Generated queries over indexed, analyzed tables return the same rows in the same order under
-/// every join and scan method. The reference plan uses no index, so it sorts all that it needs.
+/// every join and scan method. The reference plan uses no index, so it always sorts explicitly.
 @Suite struct PlanAgreementTests {
   private static let reference = ["indexscan", "indexonlyscan", "bitmapscan", "mergejoin"]
 
-  /// The methods that are turned off together.
+  /// Sets of planner methods to disable together.
   private static let variants = [
     [], ["hashjoin", "mergejoin", "seqscan", "bitmapscan", "hashagg"],
     ["hashjoin", "nestloop", "seqscan", "bitmapscan", "sort"],
@@ -101,7 +101,7 @@ private struct GeneratedQuery {
   /// The first columns of the result are its sort keys.
   let keyCount: Int
 
-  /// Sorts each run of rows with equal keys, because SQL leaves their order open.
+  /// Sorts each run of rows with equal keys, because SQL leaves their order unspecified.
   func normalized(_ rows: [String]) -> [String] {
     var runs: [(key: [Substring], rows: [String])] = []
     for row in rows {
@@ -113,8 +113,8 @@ private struct GeneratedQuery {
   }
 }
 
-/// Most queries ask for the order of the index that serves their filter, so that the planner can
-/// leave out a sort.
+/// Generates queries. Most request the order of the index that serves their filter, so that the
+/// planner can omit a sort.
 private struct QueryGenerator {
   var random: SeededRandom
 
@@ -136,7 +136,7 @@ private struct QueryGenerator {
     ])
   }
 
-  /// FROM and WHERE, and a column to aggregate.
+  /// Returns the FROM and WHERE clauses, and a column to aggregate.
   private mutating func source(_ filter: String) -> (text: String, value: String) {
     let (table, other) = (pick(["plain", "plain", "plain", "parts"]), pick(["one", "many"]))
     let on = pick([
@@ -185,7 +185,7 @@ private struct QueryGenerator {
     if random.below(5) == 0 { terms = terms.map(Self.reversed) }
     var (from, value) = source(filter)
     if random.below(25) == 0 {
-      // Several batches on the outer side.
+      // The outer side of this join spans several batches.
       let join = "plain o LEFT JOIN many r ON r.oid = o.id WHERE o.id > 1200"
       (from, value, terms) = (join, "r.v", ["o.id"])
     }

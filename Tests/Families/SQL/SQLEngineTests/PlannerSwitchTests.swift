@@ -4,15 +4,15 @@ import Testing
 
 @testable import SQLEngine
 
-/// A query gives the same rows however it is carried out: each way of reading, joining and grouping
-/// that `enable_…` switches off sends it another way.
+/// A query returns the same rows under any plan. Each `enable_…` setting disables a scan, join or
+/// grouping method and so forces a different plan.
 @Suite struct PlannerSwitchTests {
   private static let switches = [
     "seqscan", "indexscan", "indexonlyscan", "bitmapscan", "nestloop", "hashjoin", "mergejoin",
     "sort", "hashagg", "material",
   ]
 
-  /// What is off at the same time, beside each switch alone.
+  /// Settings to disable together, in addition to testing each one individually.
   private static let combinations = [
     ["hashjoin", "mergejoin"], ["hashjoin", "nestloop"], ["mergejoin", "nestloop"],
     ["seqscan", "bitmapscan"], ["seqscan", "indexscan", "indexonlyscan"],
@@ -78,7 +78,7 @@ import Testing
   }
 }
 
-/// Makes queries over the tables of ``PlannerSwitchTests``.
+/// Generates queries over the tables of ``PlannerSwitchTests``.
 private struct QueryMaker {
   var random: SeededRandom
 

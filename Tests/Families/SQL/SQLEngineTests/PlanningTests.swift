@@ -4,7 +4,7 @@ import Testing
 
 @testable import SQLEngine
 
-/// What a plan is may change how long a statement takes, and nothing else.
+/// The choice of plan may affect a statement's running time, but not its result.
 @Suite struct PlanningTests {
   private static let seeds = Effort.seeds(1, from: 11)
 
@@ -20,7 +20,7 @@ import Testing
     }
   }
 
-  /// Statements whose answers must not depend on how they are carried out.
+  /// Queries whose results must not depend on the plan.
   private static let queries = [
     "SELECT a.id, b.id FROM a JOIN b ON a.k = b.k ORDER BY 1, 2",
     "SELECT a.id, b.id FROM a LEFT JOIN b ON a.k = b.k AND b.v > 200 ORDER BY 1, 2",

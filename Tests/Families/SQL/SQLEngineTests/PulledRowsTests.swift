@@ -4,7 +4,7 @@ import Testing
 
 @testable import SQLEngine
 
-/// Rows of a long result are made while they are read, and nobody can tell.
+/// The rows of a large result are produced lazily, with no visible difference to the client.
 @Suite struct PulledRowsTests {
   private static let count = 40_000
 

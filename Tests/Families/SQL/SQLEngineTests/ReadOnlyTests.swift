@@ -3,7 +3,8 @@ import Testing
 
 @testable import SQLEngine
 
-/// What a read-only transaction refuses and allows. The results are those of PostgreSQL 15.
+/// Statements that a read-only transaction rejects or allows. The expected results come from
+/// PostgreSQL 15.
 @Suite struct ReadOnlyTests {
   private let harness: Harness
 
@@ -20,7 +21,7 @@ import Testing
     "CREATE TABLE late (a int UNIQUE DEFERRABLE INITIALLY DEFERRED)",
     "CREATE FUNCTION wipe() RETURNS void LANGUAGE sql AS 'TRUNCATE t'",
     "CREATE PROCEDURE clear() LANGUAGE plpgsql AS 'BEGIN DELETE FROM t WHERE false; END'",
-    // These leave cached plans.
+    // These statements populate the plan cache.
     "CALL clear()", "PREPARE bump AS UPDATE t SET a = 5 WHERE id = 1", "EXECUTE bump",
     "UPDATE t SET a = 3 WHERE id = 2", "UPDATE t SET a = 4 WHERE id = 2",
   ]
@@ -34,7 +35,7 @@ import Testing
     } catch { return "\(error.code): \(error.message)" }
   }
 
-  /// Each statement, with the command that the error names.
+  /// Rejected statements, each with the command name in its error message.
   private static let refused: KeyValuePairs<String, String> = [
     "TRUNCATE t": "TRUNCATE TABLE", "TRUNCATE temp": "TRUNCATE TABLE",
     "DROP TABLE t CASCADE": "DROP TABLE", "DROP TABLE IF EXISTS missing": "DROP TABLE",

@@ -4,8 +4,8 @@ import Testing
 
 @testable import SQLEngine
 
-/// The same statements over the same image give the same answers and the same state: what `\undo`,
-/// `\rewind` and `\fork` rest on.
+/// Replaying the same statements on the same disk image gives the same results and state. `\undo`,
+/// `\rewind` and `\fork` depend on this.
 @Suite struct ReplayTests {
   private static let preparation = [
     "CREATE SEQUENCE s", "CREATE SCHEMA other", "CREATE TABLE other.b (id int, x int, n bigint)",
@@ -43,7 +43,7 @@ import Testing
       "INSERT INTO b SELECT DISTINCT 0, x FROM a", "UPDATE \(table) SET x = x + 1",
       "UPDATE a SET x = random() * 20 WHERE id % 3 = \(number % 3)",
       "DELETE FROM \(table) WHERE x = \(number)", "DELETE FROM a WHERE id % 4 = \(number % 4)",
-      // Refused for its key, after rows have been written.
+      // Fails with a duplicate key after some rows have been written.
       "INSERT INTO a (id, x) SELECT 900 - n, n FROM generate_series(1, 900) AS n",
       "MERGE INTO b USING a ON a.id = b.id WHEN MATCHED THEN UPDATE SET x = a.x "
         + "WHEN NOT MATCHED AND a.x = 3 THEN INSERT VALUES (a.id, 0, nextval('s'))",
@@ -99,7 +99,7 @@ import Testing
     ][random.below(10)]
   }
 
-  /// Everything that can be asked for, with where rows lie, in the order in which they lie.
+  /// Returns the observable state, including each row's ctid, in physical order.
   private static func picture(of harness: Harness) -> [String] {
     var lines = harness.rows(
       "SELECT oid, relname, relnamespace, relfilenode, reltuples FROM pg_class ORDER BY oid")
@@ -140,7 +140,8 @@ import Testing
     return "the state differs: \(difference.prefix(4)), \(pictures.map(\.count)) lines"
   }
 
-  /// Lists are reduced with the place of the image as one more line.
+  /// A marker line for the point at which the image is taken, so that shrinking can treat it like a
+  /// statement.
   private static let image = "image"
 
   private static func complaint(_ lines: [String], _ count: inout Int) -> String? {

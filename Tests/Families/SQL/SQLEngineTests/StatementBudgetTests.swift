@@ -4,9 +4,10 @@ import Testing
 
 @testable import SQLEngine
 
-/// Statements that take long ask often whether they may go on, and end where they are told no.
+/// Long-running statements poll for interrupts frequently, and stop when interrupted.
 @Suite struct StatementBudgetTests {
-  /// A kind of long statement over a table of 12,000 rows, and how often it asks at the least.
+  /// A long-running statement over a table of 12,000 rows, with the minimum number of polls
+  /// expected.
   struct Long: CustomTestStringConvertible, Sendable {
     var statement: String
     var pollCountMin: Int
@@ -130,13 +131,13 @@ import Testing
   }
 }
 
-/// Counts how often a statement asks whether it may go on, and answers no from some time on.
+/// Counts a statement's polls, and interrupts it once a set count is reached.
 final class PollCounter: MemoryGauge, StatementTimer {
   let interrupt = InterruptFlag()
   var freeBytes = Int.max
-  /// What each answer takes away from it.
+  /// Bytes subtracted from `freeBytes` at each poll.
   var shrinksBytes = 0
-  /// The timer goes off at the first poll.
+  /// Whether the statement timeout fires at the first poll.
   var timesOut = false
   private(set) var startedMilliseconds: [Int64] = []
   private var pollCount = 0

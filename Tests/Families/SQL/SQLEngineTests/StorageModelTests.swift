@@ -4,7 +4,7 @@ import Testing
 
 @testable import SQLEngine
 
-/// The heap and the index against models that are too simple to be wrong.
+/// Compares the heap and the index with trivial reference models.
 @Suite struct StorageModelTests {
 
   @Test(arguments: Effort.seeds(1, from: 1))
@@ -105,7 +105,7 @@ import Testing
     }
   }
 
-  /// Keys compare byte by byte as their values do.
+  /// Encoded keys compare bytewise in the same order as their values.
   @Test(arguments: Effort.seeds(1, from: 1))
   func encodedKeysKeepTheOrder(seed: UInt64) {
     var random = SeededRandom(seed: seed)

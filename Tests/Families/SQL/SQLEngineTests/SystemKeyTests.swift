@@ -38,7 +38,8 @@ import Testing
       for key in relation.columns.indices.compactMap({ SystemKey(relation, attribute: $0) }) {
         func values(_ row: [SQLValue]) -> SystemKey.Value? { SystemKey.Value(row[key.attribute]) }
         var checked: Set<SystemKey.Value> = []
-        // Built-in objects come first. They are many and alike, so the last ones stand for all.
+        // Built-in objects come first. They are numerous and similar, so checking the last ones is
+        // enough.
         for value in whole.reversed().compactMap(values) where checked.count < countMax {
           guard checked.insert(value).inserted,
             let scope = key.scope(of: value, in: session.catalog, session.oids)

@@ -4,7 +4,7 @@ import Testing
 @testable import SQLEngine
 
 @Suite struct TypesFunctionsTests {
-  /// One row of a table: what is asked, and what PostgreSQL 15 answers.
+  /// One test case: an input and PostgreSQL 15's result for it.
   private struct Row {
     var question: String
     var answer: String
@@ -36,7 +36,7 @@ import Testing
     }
   }
 
-  /// The printed answer, or the error as PostgreSQL's client shows it.
+  /// Returns the printed result, or `!` followed by the SQLSTATE and error message.
   private static func answer(_ body: () throws(EngineError) -> [UInt8]) -> String {
     do throws(EngineError) { return String(decoding: try body(), as: UTF8.self) } catch {
       return "!\(error.code) \(error.message)"

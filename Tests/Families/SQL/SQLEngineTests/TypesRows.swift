@@ -1,5 +1,5 @@
-/// `type|text`: the text read as the type and printed again.
-/// An arrow before what PostgreSQL 15 answers; `!` before its SQLSTATE and message.
+/// Test cases written `type|text`: the text is parsed as the type and printed again. PostgreSQL
+/// 15's result follows the arrow, and `!` introduces an SQLSTATE and error message.
 let typeRows = #"""
   int4|12 → 12
   int4| -5  → -5

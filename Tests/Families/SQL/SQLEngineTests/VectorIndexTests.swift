@@ -4,7 +4,7 @@ import Testing
 
 @testable import SQLEngine
 
-/// An `hnsw` index that is large enough to use its graph, against a sort of the whole table.
+/// Compares an `hnsw` index that is large enough to use its graph with a sort of the whole table.
 @Suite struct VectorIndexTests {
   @Test func `the index finds nearly all of the nearest visible rows`() throws {
     let harness = try Harness()
@@ -24,7 +24,7 @@ import Testing
       let exact = harness.rows(query, in: "main")
       #expect(!harness.run("EXPLAIN \(query)").contains("Index Scan"))
       _ = harness.run("RESET enable_indexscan")
-      // The planner expects the filter to leave few rows, and would rather sort them.
+      // The planner expects the filter to leave few rows, and would otherwise sort them.
       _ = harness.run("SET enable_seqscan = off")
       #expect(harness.run("EXPLAIN \(query)").contains("Index Scan"))
       let found = harness.rows(query, in: "main")

@@ -4,7 +4,8 @@ import Testing
 
 @testable import SQLEngine
 
-/// Frames that move keep a running result; it must be that of the frame's rows added up anew.
+/// Moving frames maintain a running aggregate, which must equal the aggregate recomputed from the
+/// frame's rows.
 @Suite struct WindowFrameTests {
   private static func bound(_ random: inout SeededRandom, isStart: Bool) -> String {
     switch random.below(5) {
@@ -49,7 +50,7 @@ import Testing
           "SELECT s, l FROM (SELECT \(named(type)) OVER w s, array_agg(\(type)) OVER w l FROM t "
             + "WINDOW w AS (\(window))) x "
             + "WHERE s::text IS DISTINCT FROM (SELECT \(named("e"))::text FROM unnest(l) e)")
-        // A frame that can hold no row is refused.
+        // A frame that cannot contain any row is rejected.
         if wrong.first?.hasPrefix("42P20") == true { break }
         #expect(wrong.isEmpty, "seed \(seed): \(named(type)) OVER (\(window)): \(wrong.prefix(2))")
       }

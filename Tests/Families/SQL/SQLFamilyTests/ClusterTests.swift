@@ -4,7 +4,7 @@ import ServerKit
 import TestKit
 import Testing
 
-/// sql on several nodes.
+/// Tests of the sql engine on a multi-node cluster.
 struct ClusterTests {
   @Test(arguments: try GoldenScript.all(in: "Scripts/Cluster"))
   func `a cluster responds as the script says`(script: GoldenScript) throws {

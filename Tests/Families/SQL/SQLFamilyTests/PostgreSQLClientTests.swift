@@ -6,21 +6,21 @@ import Testing
 
 @testable import Workbench
 
-/// What happens to clients beside their messages.
+/// Connection-level behavior: cancel requests, encryption requests, undo and corrupted messages.
 struct PostgreSQLClientTests {
   private let harness = Harness([sqlFamily])
 
-  /// Sends messages, and gives the lines of what comes back.
+  /// Sends messages and returns the responses, one line each.
   private func send(_ id: Int, _ lines: String...) -> [String] {
     PostgreSQLMessages.lines(
       of: harness.send(lines.flatMap { PostgreSQLMessages.bytes(of: $0) ?? [] }, from: id))
   }
 
-  /// - Returns: the key by which its statements can be stopped.
+  /// - Returns: the connection's key for cancel requests.
   private func open(_ id: Int) -> [UInt8] {
     harness.open(id, "sql")
     let answer = harness.send(PostgreSQLMessages.bytes(of: "Startup user anna") ?? [], from: id)
-    // The last two messages: K with its size and eight bytes, Z with its size and one.
+    // The response ends with BackendKeyData, whose payload is 8 bytes, and a 6-byte ReadyForQuery.
     return Array(answer.dropLast(6).suffix(8))
   }
 
@@ -34,7 +34,7 @@ struct PostgreSQLClientTests {
       PostgreSQLMessages.lines(of: harness.take(2)) == [
         "E S=ERROR C=57014 M=canceling statement due to user request", "Z E",
       ])
-    // The lock is nobody's but the first one's.
+    // Only the first client holds the lock.
     #expect(send(1, "Query drop table t; commit").last == "Z I")
   }
 

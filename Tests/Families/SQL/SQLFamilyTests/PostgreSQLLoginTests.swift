@@ -10,7 +10,7 @@ import Testing
 @testable import Server
 @testable import Workbench
 
-/// Who gets in through the PostgreSQL port.
+/// Authentication on the PostgreSQL port.
 struct PostgreSQLLoginTests {
   private let harness = Harness([sqlFamily])
 
@@ -31,7 +31,7 @@ struct PostgreSQLLoginTests {
   }
 
   /// Logs in as a driver does.
-  /// - Returns: `trust`, `md5` or `scram` if that succeeded, else the SQLSTATE.
+  /// - Returns: `trust`, `md5` or `scram` if the login succeeded, otherwise the SQLSTATE.
   private func logIn(
     _ user: String, _ password: String = "", database: String = "postgres", id: Int? = nil
   ) throws -> String {

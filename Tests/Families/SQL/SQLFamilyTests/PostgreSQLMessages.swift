@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// Messages of PostgreSQL's protocol as lines of a script, and back.
+/// Converts between PostgreSQL protocol messages and script lines.
 ///
-///     Query select 1              what a client sends, by the message's name
-///     \x00\x00\x00\x08…           or byte by byte, as a driver has sent it
-///     T a:23 b:25/binary          what it gets: letters and what follows them
+///     Query select 1              a frontend message, by name
+///     \x00\x00\x00\x08…           or as raw bytes recorded from a driver
+///     T a:23 b:25/binary          a backend message: its type letter and fields
 enum PostgreSQLMessages {
-  // Sent.
+  // MARK: - Frontend messages
 
-  /// - Returns: nil for a line that is no message.
+  /// - Returns: nil if the line does not describe a message.
   static func bytes(of line: String) -> [UInt8]? {
     if line.hasPrefix("\\x") || line.dropFirst().hasPrefix("\\x") { return unescaped(line) }
     let parts = line.split(separator: " ", maxSplits: 1).map(String.init)
@@ -20,7 +20,7 @@ enum PostgreSQLMessages {
       return sized(BigEndian.bytes(UInt32(3 << 16)) + Array(texts.joined()))
     case "Query": return message("Q", unescaped(rest) + [0])
     case "Parse":
-      // A name, types, then the statement: `Parse s 23,0 select $1, $2`.
+      // The arguments are a name, parameter types and the statement: `Parse s 23,0 select $1, $2`.
       let types = words[1] == "-" ? [] : words[1].split(separator: ",").compactMap { UInt32($0) }
       let statement = words.dropFirst(2).joined(separator: " ")
       return message(
@@ -28,7 +28,7 @@ enum PostgreSQLMessages {
         text(name(words[0])) + text(statement) + BigEndian.bytes(Int16(types.count))
           + types.flatMap { BigEndian.bytes($0) })
     case "Bind":
-      // Portal, statement, then values in text form; `~` for NULL.
+      // The arguments are the portal, the statement and values in text format, with `~` for NULL.
       let values = words.dropFirst(2).flatMap { value -> [UInt8] in
         value == "~"
           ? BigEndian.bytes(Int32(-1))
@@ -65,7 +65,7 @@ enum PostgreSQLMessages {
     [UInt8(ascii: letter)] + sized(body)
   }
 
-  /// `\x0a` is a byte, all else itself.
+  /// Decodes byte escapes such as `\x0a`, and leaves all other characters unchanged.
   static func unescaped(_ text: String) -> [UInt8] {
     let bytes = Array(text.utf8)
     var result: [UInt8] = []
@@ -92,9 +92,9 @@ enum PostgreSQLMessages {
     .joined()
   }
 
-  // Received.
+  // MARK: - Backend messages
 
-  /// A line for each message.
+  /// Formats each backend message as one line.
   static func lines(of bytes: [UInt8]) -> [String] {
     var lines: [String] = []
     var place = 0

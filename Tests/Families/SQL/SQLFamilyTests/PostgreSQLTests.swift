@@ -4,8 +4,8 @@ import ServerKit
 import TestKit
 import Testing
 
-/// Scripts of messages and what they bring back, as ``PostgreSQLMessages`` writes them. Some are
-/// what drivers have sent, byte by byte. A line with `b: ` in front is another client's.
+/// Runs scripts of messages and expected responses in the notation of ``PostgreSQLMessages``. Some
+/// are raw bytes recorded from drivers. A line prefixed with `b: ` belongs to a second client.
 struct PostgreSQLTests {
   @Test(arguments: try GoldenScript.all(in: "Scripts/PostgreSQL"))
   func `messages are answered as PostgreSQL answers them`(script: GoldenScript) {

@@ -1,7 +1,7 @@
 import EngineAPI
 import TestKit
 
-/// Statements of sql drawn at random, over tables that are spread by `a` and one that is not.
+/// Generates random SQL statements over tables sharded by `a` and one unsharded table.
 struct RandomStatements {
   static let setup = [
     "CREATE TABLE t (a integer PRIMARY KEY, b integer);",
@@ -11,11 +11,11 @@ struct RandomStatements {
     "INSERT INTO u SELECT g, g % 2, g % 3 FROM generate_series(2, 9) g;",
     "INSERT INTO w VALUES (1, 1), (2, 3), (3, NULL), (5, 9);",
   ]
-  /// Tell all that there is.
+  /// Queries that together return the whole state.
   static let questions = ["SELECT * FROM t;", "SELECT * FROM u;", "SELECT * FROM w;"]
   private static let columns = ["t": ["a", "b"], "u": ["a", "n", "b"], "w": ["id", "b"]]
 
-  /// A table of FROM.
+  /// A FROM item.
   private struct Item {
     var table: String
     var alias: String
@@ -28,11 +28,11 @@ struct RandomStatements {
 
   private var random: SeededRandom
   private var aliasCount = 0
-  /// As far as no statement fails.
+  /// Accurate only as long as no statement fails.
   private var isInTransaction = false
   private var hasSavepoint = false
 
-  /// Lines that follow each other.
+  /// Generates a sequence of `count` statements.
   static func lines(_ random: inout SeededRandom, count: Int) -> [String] {
     var statements = RandomStatements(random: random.split())
     return (0..<count).map { _ in statements.line() }
@@ -71,7 +71,7 @@ struct RandomStatements {
     return line
   }
 
-  // Queries.
+  // MARK: - Queries
 
   private mutating func query() -> String {
     var (from, items) = from(depth: random.below(3))
@@ -110,7 +110,7 @@ struct RandomStatements {
       let (one, other) = (Gen.oneOf(&random, left.items), Gen.oneOf(&random, right.items))
       var condition = "\(one.key) = \(other.key)"
       if random.below(3) == 0 { condition = "\(one.alias).b = \(other.alias).b" }
-      // A full join takes no other conditions.
+      // FULL JOIN accepts no additional conditions.
       if kind != "FULL ", random.below(3) == 0 {
         condition += " AND \(Gen.oneOf(&random, items).key) = \(number())"
       }
@@ -133,7 +133,7 @@ struct RandomStatements {
       ])
   }
 
-  // Changes.
+  // MARK: - Writes
 
   private mutating func insertion() -> String {
     let (key, other, value) = (number(), number(), number())

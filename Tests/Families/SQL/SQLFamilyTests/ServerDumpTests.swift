@@ -3,7 +3,7 @@ import ServerKit
 import TestKit
 import Testing
 
-/// `\dump` of a server has all data in a portable form, or fails.
+/// `\dump` of a server either writes all data in a portable form or fails.
 struct ServerDumpTests {
   private static func prompt(after lines: [String]) -> ConnectedPrompt {
     let prompt = ConnectedPrompt([sqlFamily])

@@ -12,7 +12,7 @@ struct ShardedPostgreSQLTests {
     Query insert into t select i, 'v' || i, i / 4.0 from generate_series(1, 9) i
     """
 
-  /// `Binary` is a Bind that asks for results in the binary format.
+  /// `Binary` is a Bind that requests results in the binary format.
   private static let scripts: [String: String] = [
     "a named statement runs at every shard": """
     Parse s 23,25 insert into t values ($1, $2) returning id

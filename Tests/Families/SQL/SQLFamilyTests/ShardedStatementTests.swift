@@ -7,7 +7,7 @@ import Testing
 
 @testable import Topologies
 
-/// Whatever a client asks of shards, it gets the rows that one engine would have given it.
+/// A sharded cluster returns the same rows as a single engine for any statement.
 @Suite struct ShardedStatementTests {
   @Test(arguments: zip(["sharded by=a", "sharded by=a range=3,6"], [UInt64(0), 10_000]))
   func `random statements have the same rows on shards`(topology: String, first: UInt64) throws {
@@ -22,7 +22,7 @@ import Testing
   }
 }
 
-/// Shards and one engine alone that are told the same.
+/// Runs the same statements on a sharded cluster and a standalone engine, and compares the results.
 private struct StatementComparison {
   private let cluster: ClusterBench
   private let alone: ClusterBench
@@ -54,7 +54,7 @@ private struct StatementComparison {
       return nil
     }
     if answer.hasPrefix("error 0A000") {
-      // What is refused has not happened, and fails the transaction like any other error.
+      // An unsupported statement has no effect, but aborts the transaction like any other error.
       if isInTransaction { _ = alone.run("SELECT 1 / 0;") }
       return nil
     }
@@ -65,13 +65,13 @@ private struct StatementComparison {
     return "\(line) answers \(answer), and one engine \(due)"
   }
 
-  /// An open transaction is gone with the power.
+  /// Mirrors a crash on the standalone engine by rolling back its open transaction.
   private mutating func lose() {
     _ = alone.run("ROLLBACK;")
     isInTransaction = false
   }
 
-  /// In any order, and without what shards have cost. Of errors the code.
+  /// Returns the sorted rows without the trailing shard statistics, or only the code of an error.
   private static func rows(_ answer: String) -> [String] {
     if answer.hasPrefix("error ") { return [String(answer.prefix { $0 != ":" })] }
     let end = answer.range(of: " (")?.lowerBound ?? answer.endIndex

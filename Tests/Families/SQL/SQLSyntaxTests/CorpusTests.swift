@@ -4,7 +4,8 @@ import Testing
 
 @testable import SQLSyntax
 
-/// PostgreSQL's regression tests parse here, or fail here, as they do there.
+/// The parser accepts and rejects the same statements from PostgreSQL's regression tests as
+/// PostgreSQL does.
 @Suite(.enabled(if: SQLCorpus.records != nil, "the conformance cases are not beside the checkout"))
 struct CorpusTests {
   private static func error(_ sql: String) -> EngineError? {
@@ -16,7 +17,7 @@ struct CorpusTests {
     }
   }
 
-  /// Whether PostgreSQL's grammar itself refuses the statement: its analysis uses 42601 as well.
+  /// Whether the error comes from PostgreSQL's grammar. Parse analysis also uses SQLSTATE 42601.
   private static func isGrammatical(_ record: SQLCorpus.Record) -> Bool {
     record.header.contains("42601")
       && (record.message.contains("at or near") || record.message.contains("at end of input"))

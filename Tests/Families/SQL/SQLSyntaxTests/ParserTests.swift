@@ -17,7 +17,7 @@ import Testing
     }
   }
 
-  /// Each expression, and the same with all of its parentheses.
+  /// Expressions, each with its fully parenthesized form.
   static let precedences: [(String, String)] = [
     ("1 + 2 * 3", "(1 + (2 * 3))"),
     ("1 - 2 - 3", "((1 - 2) - 3)"),
@@ -69,7 +69,8 @@ import Testing
     #expect(try SQLParser.parseExpression(written) == SQLParser.parseExpression(text))
   }
 
-  /// Statements with PostgreSQL's message, the place of the error (from 0) and the hint.
+  /// Invalid statements, each with PostgreSQL's message, the zero-based error position and the
+  /// hint.
   static let failures: [(String, String, Int, String?)] = [
     ("SELEC 1", "syntax error at or near \"SELEC\"", 0, "Did you mean `SELECT`?"),
     ("SELECT a FORM t", "syntax error at or near \"t\"", 14, "Did you mean `FROM`?"),
@@ -135,7 +136,7 @@ import Testing
     #expect(Keyword.zone.category == .unreserved)
   }
 
-  /// Views as PostgreSQL 15 writes them, both ways.
+  /// View definitions as PostgreSQL 15 prints them, with and without pretty-printing.
   @Test func `queries are laid out as pg_get_viewdef lays them out`() throws {
     let text = """
       select a.id, a.x + 1 as z from a join b on a.id = b.id where a.x > 1 and not a.y = 2

@@ -4,7 +4,8 @@ import Testing
 @testable import SQLSyntax
 
 @Suite struct ScannerTests {
-  /// Texts, and the bytes of their first statement; −1 for unfinished, 0 for blank ones.
+  /// Inputs, each with the byte length of its first statement: −1 if it is incomplete, 0 if it is
+  /// blank.
   static let extents: [(String, Int)] = [
     ("select 1; select 2", 9),
     ("select ';' ; x", 12),

@@ -66,7 +66,7 @@ import Testing
     for statement in statements {
       guard let written = Deparser.text(statement.statement) else { continue }
       let again = try? SQLParser.parse(written)
-      // These two are written without the schema that the grammar gives them.
+      // The deparser omits the schema that the grammar adds to these two types.
       if written.contains("bpchar") || written.contains("\"bit\"") { continue }
       if again?.first?.statement != statement.statement {
         return "\(text)\nwas written as\n\(written)"
@@ -75,7 +75,8 @@ import Testing
     return nil
   }
 
-  /// Errors are PostgreSQL's, never those of a broken promise.
+  /// Returns a failure message unless the error has a regular SQLSTATE. Class XX means an internal
+  /// error.
   private static func complaint(_ error: EngineError, _ text: String) -> String? {
     error.code.utf8.count == 5 && !error.code.hasPrefix("XX")
       ? nil : "\(text)\n\(error.code): \(error.message)"

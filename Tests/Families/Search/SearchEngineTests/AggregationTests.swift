@@ -4,7 +4,7 @@ import Testing
 
 @testable import SearchEngine
 
-/// What aggregations give. Each case is a rule that was broken once.
+/// Aggregation results. Each case is a regression test.
 @Suite struct AggregationTests {
   private static func aggregation(_ json: String) -> String {
     "GET /a/_search?size=0&filter_path=aggregations.x {\"aggs\": {\"x\": \(json)}}"
@@ -99,7 +99,7 @@ import Testing
     ])
   }
 
-  /// Three of six documents are found, and all that have the value are among them.
+  /// The query matches three of six background documents, including all that have the term.
   @Test(arguments: [
     ("jlh", "1.0"), ("chi_square", "6.0"), ("mutual_information", "1.0"), ("percentage", "1.0"),
     ("gnd", "1.0"),

@@ -59,7 +59,8 @@ import Testing
     #expect(try ask("GET /a/_count?q=t:dog").contains(#""count":1"#))
   }
 
-  /// Pairs of words stand beside them: who looks for two words finds a text that has one.
+  /// Shingles are indexed alongside single words, so a two-word query still matches a text with
+  /// only one of them.
   @Test func `pairs of words hide none`() throws {
     let index =
       #"PUT /a {"settings": {"analysis": {"analyzer": {"pairs": {"tokenizer": "standard", "#

@@ -4,7 +4,7 @@ import Testing
 
 @testable import SearchEngine
 
-/// An engine that is asked by lines as the console has them.
+/// A search engine that takes requests in Kibana console syntax.
 struct Asking {
   let engine: SearchEngine
 
@@ -13,7 +13,7 @@ struct Asking {
       Environment(time: VirtualClock(), disk: MemoryDisk(), budget: budget, seed: 1))
   }
 
-  /// The answer as text; what is no answer begins with `ERROR`.
+  /// Returns the response body, or a message that starts with `ERROR` if there is no response.
   @discardableResult func ask(_ request: String) -> String {
     do throws(EngineError) {
       let parsed: RESTRequest
@@ -24,7 +24,7 @@ struct Asking {
     } catch { return "ERROR \(error.message)" }
   }
 
-  /// The first value that a query of the query language gives, or the reason why there is none.
+  /// Returns the first value of an ES|QL query's result, or the error reason.
   func value(of query: String) -> String {
     let body: JSON = ["query": .string(query)]
     let answer = ask("POST /_query " + body.serialized())
@@ -33,7 +33,7 @@ struct Asking {
     return json["values"]?.list.first?.list.first?.serialized() ?? "no row"
   }
 
-  /// Requests, one after the other, and words that the answer to the last of them has.
+  /// A sequence of requests, and a substring expected in the last response.
   typealias Case = (requests: [String], words: String)
 
   static func check(_ cases: [Case]) throws {
@@ -46,7 +46,7 @@ struct Asking {
     }
   }
 
-  /// Three documents with a day and a number each.
+  /// Three documents, each with a date and a number.
   static let days = [
     "PUT /a {\"mappings\": {\"properties\": {\"t\": {\"type\": \"date_nanos\"}}}}",
     "PUT /a/_doc/1 {\"t\": \"2020-01-15\", \"n\": 1}",

@@ -4,7 +4,8 @@ import Testing
 
 @testable import SearchEngine
 
-/// A search that skips the documents of common terms has the hits of one that scores them all.
+/// A search that skips the documents of common terms returns the same hits as one that scores them
+/// all.
 @Suite struct BestMatchTests {
   /// One segment in which the word `wN` is in about every Nth document.
   private static func sample(deleting: Bool) throws -> Asking {

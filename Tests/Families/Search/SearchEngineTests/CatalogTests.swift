@@ -4,7 +4,7 @@ import Testing
 
 @testable import SearchEngine
 
-/// The tables and heaps that replace scans of the catalog, each against the scan.
+/// Compares each catalog lookup table and heap with the scan that it replaces.
 @Suite struct CatalogTests {
   @Test func `aliases and refresh times follow every change of the indices`() {
     forAll(seeds: 3) { random in
@@ -62,7 +62,7 @@ import Testing
       (#"{"a.a": {"type": "text", "fielddata": true}, "f": {"type": "flattened"}}"#, 2),
       (#"{"n": {"type": "nested", "dynamic": "strict"}}"#, 0),
       (#"{"n.x.y": {"type": "long"}}"#, 1),
-      // These rebuild all fields.
+      // These mapping changes rebuild all fields.
       (#"{"y": {"type": "long", "copy_to": "z"}}"#, 8),
       (#"{"b": {"type": "long", "copy_to": "z"}}"#, 9),
       (#"{"z": {"type": "long", "ignore_malformed": true}}"#, 9),

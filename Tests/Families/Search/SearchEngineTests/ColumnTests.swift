@@ -59,7 +59,7 @@ import Testing
             #""_source": false, "query": \#(query), "size": \#(size), "sort": [\#(sort)]"#
               + more))
       }
-      // A page that has room for every match sorts them all.
+      // A page large enough for every match forces a full sort.
       #expect(try page(5, sort) == Array(page(100, sort).prefix(5)))
       let all = try page(100, sort + #", "_id""#)
       #expect(all.count > 20)

@@ -2,7 +2,7 @@ import Testing
 
 @testable import SearchEngine
 
-/// Lines of curl as tutorials have them.
+/// Parsing of curl commands as they appear in tutorials.
 @Suite struct CurlTests {
   private func request(_ line: String) throws -> RESTRequest {
     try RESTRequest(Array(line.utf8))

@@ -4,7 +4,7 @@ import Testing
 
 @testable import SearchEngine
 
-/// Requests by query change exactly the documents that a naive evaluation of the query selects.
+/// By-query requests change exactly the documents that a naive evaluation of the query selects.
 @Suite struct DestructiveRequestTests {
   private struct Document {
     var numbers: [Int]

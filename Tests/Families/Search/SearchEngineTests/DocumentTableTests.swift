@@ -11,7 +11,7 @@ import Testing
     var table = DocumentTable()
     var model: [String: StoredDocument] = [:]
     for step in 0..<6_000 {
-      // The last two are one letter, composed in two ways.
+      // The last two prefixes are the composed and decomposed forms of the same letter.
       let id = ["", "e", "\u{E9}", "e\u{301}"][random.below(4)] + "\(random.below(step / 20 + 3))"
       let what: Comment = "seed \(seed), step \(step)"
       #expect(table[id] === model[id] && table.count == model.count, what)

@@ -4,11 +4,11 @@ import Testing
 
 @testable import SearchEngine
 
-/// Searches find what looking through all documents finds, in whichever segments they are.
+/// Searches match a brute-force scan of all documents, regardless of segment layout.
 @Suite struct EquivalenceTests {
   private static let words = ["ant", "bee", "cat", "dog", "emu", "fox", "gnu", "hen"]
 
-  /// A query with the condition that it stands for.
+  /// A query and its equivalent predicate.
   private struct Query {
     var json: JSON
     var isTrue: ([String], Int) -> Bool

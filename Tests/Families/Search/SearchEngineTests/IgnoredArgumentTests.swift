@@ -3,10 +3,10 @@ import Testing
 
 @testable import SearchEngine
 
-/// An argument of a script's call, or an option of a write, is honored or refused. The expected
-/// values are those of OpenSearch 3.
+/// Script arguments and write options are either honored or rejected, never ignored. The expected
+/// values come from OpenSearch 3.
 @Suite struct IgnoredArgumentTests {
-  /// A script over the source `s`, and the value that it gives `r`; nil for an error.
+  /// Scripts over the source `s`, each with the value that it assigns to `r`, or nil for an error.
   private static let scripts: [(String, String?)] = [
     ("r = new ArrayList(s.tags)", #"["b","a","b"]"#),
     ("r = new ArrayList(new HashSet(s.tags))", #"["a","b"]"#),
@@ -61,7 +61,7 @@ import Testing
     ("r = s.big > 9007199254740992L", #"true"#),
     ("s.missing += 1; r = s.missing", nil),
     ("r = ['a': 1, 'b': 2] == ['b': 2, 'a': 1]", #"true"#),
-    // OpenSearch refuses these; the results are Java's.
+    // OpenSearch rejects these scripts, so the expected results come from Java.
     ("r = new TreeSet(s.tags)", #"["a","b"]"#),
     ("def t = new TreeMap(s.m); t.put('b', 3); r = new ArrayList(t.keySet())", #"["a","b","z"]"#),
     ("r = new ArrayList(10)", #"[]"#),
@@ -84,8 +84,8 @@ import Testing
     #expect(try JSON(parsing: asking.ask("GET /a/_source/1"))["r"]?.serialized() == expected)
   }
 
-  /// Requests, whether the last one is refused, and each document's index and `n` afterward.
-  /// OpenSearch passes over a script's unknown key `param`, and writes nulls.
+  /// Each case has requests, whether the last one is rejected, and each document's index and `n`
+  /// afterward. OpenSearch ignores a script's unknown key `param`, and writes nulls.
   private static let requests: [([String], Bool, String)] = [
     ([#"POST /a/_delete_by_query?dry_run=true {"query": {"match_all": {}}}"#], true, "a:1 a:2 a:3"),
     ([#"POST /a/_delete_by_query?max_docs=one {"query": {"match_all": {}}}"#], true, "a:1 a:2 a:3"),

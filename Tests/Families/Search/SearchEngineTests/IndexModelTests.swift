@@ -5,8 +5,8 @@ import Testing
 
 @testable import SearchEngine
 
-/// An index against dictionaries, through refreshes, merges, reopening and `\undo`. After each step
-/// its document table, segments, postings and columns must all agree with the model.
+/// Compares an index with a dictionary model across refreshes, merges, reopening and `\undo`. After
+/// each step its document table, segments, postings and columns must all agree with the model.
 @Suite struct IndexModelTests {
   private struct Document: Equatable {
     var words: [String]
@@ -28,7 +28,7 @@ import Testing
     }
   }
 
-  /// Draws a bulk request and applies it to the model.
+  /// Generates a random bulk request and applies it to the model.
   private static func change(_ model: inout [String: Document], _ random: inout SeededRandom)
     -> String
   {

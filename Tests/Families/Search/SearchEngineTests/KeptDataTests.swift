@@ -5,7 +5,7 @@ import Testing
 
 @testable import SearchEngine
 
-/// What is on a disk is opened, whatever the rules for new documents and indices are since.
+/// Stored data still opens even if current rules would reject it as a new document or index.
 @Suite struct KeptDataTests {
   private static func open(_ disk: MemoryDisk) throws -> SearchEngine {
     try SearchEngine(
@@ -18,7 +18,7 @@ import Testing
     return String(decoding: response.body, as: UTF8.self)
   }
 
-  /// A mapping, a document, and another mapping by which the document would be refused.
+  /// Each case has a mapping, a document, and a later mapping that would reject the document.
   private static let changes = [
     (
       #"{"n": {"type": "long", "ignore_malformed": true}}"#, #"{"n": "abc"}"#,
@@ -53,7 +53,7 @@ import Testing
     }
   }
 
-  /// Elasticsearch finds documents by new fields when they are indexed again.
+  /// In Elasticsearch, a new field applies to an existing document only after it is reindexed.
   @Test func `opening finds a document by no more than before`() throws {
     for (old, new) in [
       (
@@ -117,7 +117,7 @@ import Testing
     let disk = MemoryDisk()
     var uuids: Set<String> = []
     var ids: Set<String> = []
-    // Each engine draws the same numbers.
+    // Each engine instance generates the same random numbers.
     for type in ["keyword", "long", "text"] {
       let engine = try Self.open(disk)
       try Self.ask(engine, "DELETE /a?ignore_unavailable")

@@ -6,10 +6,9 @@ import Vectors
 
 @testable import SearchEngine
 
-/// Words that differ in a few characters, and vectors that lie near each other, compared with what
-/// looking at each of them finds.
+/// Compares fuzzy term matching and nearest-neighbor vector search with brute force.
 @Suite struct NearnessTests {
-  /// Insertions, deletions, replacements, and neighbours that change places.
+  /// Edit distance, counting insertions, deletions, substitutions and adjacent transpositions.
   private static func distance(_ a: [Character], _ b: [Character]) -> Int {
     var rows = [Array(0...b.count)]
     for i in 1...a.count {

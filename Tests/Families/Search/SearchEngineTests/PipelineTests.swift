@@ -4,7 +4,7 @@ import Testing
 
 @testable import SearchEngine
 
-/// Templates, and what pipelines make of documents. Each case is a rule that was broken once.
+/// Templates and ingest pipelines. Each case is a regression test.
 @Suite struct PipelineTests {
   private static func tried(_ processors: String, _ source: String = "{}") -> String {
     "POST /_ingest/pipeline/_simulate {\"pipeline\": {\"processors\": [\(processors)]}, \"docs\": "
@@ -145,7 +145,7 @@ import Testing
 }
 
 extension String {
-  /// The document of a simulation in another index.
+  /// Adds `_index` to the document of a simulate request.
   fileprivate func replacingIndex(_ name: String) -> String {
     components(separatedBy: "[{\"_source\"").joined(
       separator: "[{\"_index\": \"\(name)\", \"_source\"")

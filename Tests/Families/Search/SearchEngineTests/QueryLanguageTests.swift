@@ -4,8 +4,7 @@ import Testing
 
 @testable import SearchEngine
 
-/// What expressions of the query language give. Each line is a rule that was broken once, or an end
-/// of what a function takes.
+/// ES|QL expression results. Each case is a regression test or a boundary of a function's domain.
 @Suite struct QueryLanguageTests {
   private static let expressions: [(String, String)] = [
     // Numbers.
@@ -14,7 +13,7 @@ import Testing
     ("TO_LONG(\"9007199254740993\")", "9007199254740993"), ("TO_INTEGER(4294967296)", "null"),
     ("SIGNUM(-3.5)", "-1.0"), ("HYPOT(3, 4)", "5.0"), ("ATAN2(0, -1)", "3.141592653589793"),
     ("TO_DOUBLE(\"1e999\")", "null"),
-    // Texts.
+    // Strings.
     ("SPLIT(\"abc\", \"\")", "\"abc\""), ("LOCATE(\"hello\", \"l\", 4)", "4"),
     ("SUBSTRING(\"hello\", -3, 2)", "\"ll\""),
     ("LENGTH(CONCAT(REPEAT(\"a\", 1048576), \"b\"))", "null"),
@@ -29,7 +28,7 @@ import Testing
     ("BUCKET(\"2024-02-15\"::date, 12, \"2024\", \"2025\")", "\"2024-02-01T00:00:00.000Z\""),
     ("BUCKET(74, 10, 0, 100)", "70.0"), ("MONTH_NAME(\"2024-12-24\")", "\"December\""),
     ("DAY_NAME(\"2024-12-24\")", "\"Tuesday\""), ("TO_LONG(\"2024\"::date)", "1704067200000"),
-    // Lists.
+    // Multivalue functions.
     ("MV_MEDIAN([1, 9, 2])", "2.0"), ("MV_SLICE([1, 2, 3, 4], -2, -1)", "[3,4]"),
     ("TO_LONG([\"1\", \"2\"])", "[1,2]"), ("MV_AVG(NULL)", "null"),
     // Comparisons.
@@ -124,7 +123,7 @@ import Testing
 
   @Test func `SQL answers as it must`() throws { try Asking.check(Self.statements) }
 
-  // Whatever stands where a function has an argument.
+  // Edge-case values to substitute for function arguments.
 
   private static let extremes = [
     "0", "-1", "1", "2147483648", "9223372036854775807", "-9223372036854775807", "1e300", "-1e300",

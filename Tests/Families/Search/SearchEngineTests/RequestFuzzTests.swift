@@ -3,7 +3,7 @@ import SearchEngine
 import TestKit
 import Testing
 
-/// Whatever stands where a request has a value: there is an answer, and the engine goes on.
+/// A request with arbitrary values gets a response and leaves the engine usable.
 @Suite struct RequestFuzzTests {
   private static let extremes = [
     "0", "-1", "1", "2147483648", "9223372036854775807", "-9223372036854775808",
@@ -102,11 +102,12 @@ import Testing
     "ctx._source.n = " + String(repeating: "-", count: 3000) + "1",
   ]
 
-  /// How the engine reports an internal failure. The disk never fails here, so each is a bug.
-  /// Status 500 is not one: Elasticsearch also uses it for some invalid requests.
+  /// Messages with which the engine reports an internal failure. The disk never fails here, so each
+  /// indicates a bug. Status 500 does not count: Elasticsearch also uses it for some invalid
+  /// requests.
   private static let failures = ["ERROR device:", "ERROR damaged:", "ERROR corruption:"]
 
-  /// The places of all values in a document: the steps to each.
+  /// Returns the index path of every value in a JSON document.
   private static func places(_ json: JSON) -> [[Int]] {
     let parts: [JSON] =
       switch json {
@@ -132,7 +133,7 @@ import Testing
     }
   }
 
-  /// The document with another value at one or two of its places.
+  /// Returns the document with one or two values replaced by edge cases.
   private static func mutated(_ text: String, _ random: inout SeededRandom) throws -> String {
     var json = try JSON(parsing: text)
     for _ in 0...random.below(2) {

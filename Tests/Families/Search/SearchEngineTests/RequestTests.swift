@@ -4,8 +4,8 @@ import Testing
 
 @testable import SearchEngine
 
-/// Requests, one after the other, and what the last of them must say. Each case is a rule that was
-/// broken once.
+/// Request sequences, each with the expected text of its last response. Each case is a regression
+/// test.
 @Suite struct RequestTests {
   private static let join = """
     {"type": "join", "relations": {"question": "answer"}}
@@ -14,7 +14,7 @@ import Testing
   private static let stored =
     #"PUT /a {"mappings": {"properties": {"q": {"type": "percolator"}, "t": {"type": "text"}}}}"#
 
-  /// Two documents with addresses, lists of numbers, and objects that have no number.
+  /// Two documents with IP addresses, multi-valued numbers and nested objects.
   private static let addresses = [
     #"PUT /a {"mappings": {"properties": {"ip": {"type": "ip"}, "p": {"type": "nested"}}}}"#,
     #"""
@@ -105,7 +105,7 @@ import Testing
       ["PUT /a/_doc/1?version=-1&version_type=external {}"],
       "illegal version value [-1] for version type [EXTERNAL]"
     ),
-    // Queries in documents.
+    // Percolator queries.
     (
       [stored, #"PUT /a/_doc/1 {"q": {"mtach": {"t": "fox"}}}"#],
       #""caused_by":{"type":"parsing_exception","reason":"unknown query [mtach]"#
@@ -120,7 +120,7 @@ import Testing
         #"PUT /a/_doc/1 {"q": {"percolate": {"field": "q", "document": {"t": "fox"}}}}"#,
       ], "the [percolate] query is unsupported inside a percolator query"
     ),
-    // Searches of several searches.
+    // Retrievers and sub-searches.
     (
       [
         "PUT /a/_doc/1?refresh {\"n\": 1}",
@@ -155,7 +155,7 @@ import Testing
           + "\"docvalue_fields\": [\"n\"], \"fields\": [\"n\"]}"
       ], "{\"fields\":{\"n\":[1]}}"
     ),
-    // Orders and scores.
+    // Sorting and scoring.
     (
       addresses + [#"GET /a/_search?filter_path=hits.hits.sort {"sort": "ip"}"#],
       #"[{"sort":["10.0.0.9"]},{"sort":["10.0.0.10"]}]"#
@@ -214,7 +214,7 @@ import Testing
         """#,
       ], "[top_metrics.size] must not be more than [10] but was [11]. This limit can be set by"
     ),
-    // What a query may say.
+    // Query validation.
     (
       addresses + [#"GET /a/_search {"query": {"match": {"n": {"query": 3, "oprator": "and"}}}}"#],
       "[match] query does not support [oprator]"
@@ -244,7 +244,7 @@ import Testing
         """
       ], #"{"responses":[{"hits":{"total":{"value":0,"relation":"eq"}}}]}"#
     ),
-    // Other names.
+    // Aliases.
     (
       [
         "PUT /a",
@@ -263,7 +263,7 @@ import Testing
         """#, "GET /a/_alias",
       ], #"{"b":{"aliases":{"a":{}}}}"#
     ),
-    // What goes on after its index is gone.
+    // Scrolling after an index is deleted.
     (
       Asking.days + [
         "GET /a/_search?scroll=1m&size=1", "DELETE /a",
@@ -313,7 +313,7 @@ import Testing
       ], "[weight] cannot be negative"
     ),
     (["GET /_cat/thread_pool"], "[thread_pool] is not supported"),
-    // Indices that follow each other.
+    // Rollover.
     (
       [
         "PUT /l-000001 {\"aliases\": {\"l\": {}}}",
@@ -353,7 +353,7 @@ import Testing
           + "if (true) { int x = 7; x = 9; return x / 2 }\"}"
       ], #"{"result":"4"}"#
     ),
-    // Files.
+    // File import.
     (
       [
         "PUT /a/_doc/1 {\"n\": 1}", "PUT /a/_doc/2 {\"n\": 1}",

@@ -4,7 +4,7 @@ import Testing
 
 @testable import SearchEngine
 
-/// When segments are made, and what of them an engine finds again that is opened anew.
+/// When segments are created, and how a reopened engine restores them.
 @Suite struct SegmentTests {
   private static func open(_ disk: MemoryDisk, _ clock: VirtualClock = VirtualClock()) throws
     -> SearchEngine
@@ -58,7 +58,7 @@ import Testing
     """#,
   ]
 
-  /// What is different between an engine and another one over what it has kept.
+  /// Returns the first difference between an engine and a second one opened on the same disk.
   private static func difference(_ engine: SearchEngine, _ disk: MemoryDisk) throws -> String? {
     let other = try open(disk)
     for request in requests {
@@ -83,7 +83,7 @@ import Testing
         default: _ = try Self.ask(engine, "PUT /a/_doc/\(id) " + Self.document(&random))
         }
         if step == savedAt { try engine.catalog.saveSegments(on: disk, least: 0) }
-        // A mapping that grows later is not that of documents from before.
+        // A later mapping change must not affect earlier documents.
         if step == 40 {
           _ = try Self.ask(engine, #"PUT /a/_mapping {"properties": {"later": {"type": "long"}}}"#)
         }
@@ -92,7 +92,7 @@ import Testing
       if let difference = try Self.difference(engine, disk) { return difference }
       try engine.catalog.saveSegments(on: disk, least: 0)
       if let difference = try Self.difference(engine, disk) { return "all saved: " + difference }
-      // A damaged file is as good as none.
+      // A corrupt segment file is treated as missing.
       let name = try disk.names().first { $0.hasPrefix("segments-") }
       guard let name else { return "no segments are on the disk" }
       let file = try disk.open(name, create: false)
@@ -110,7 +110,7 @@ import Testing
     _ = try Self.ask(engine, "PUT /a/_doc/7 {\"t\": \"other\"}")
     let other = try Self.open(disk)
     #expect(other.catalog.indices["a"]?.unsavedCount == 1)
-    // What is gone is written away when it is most of the file.
+    // The file is rewritten once most of it is deleted data.
     _ = try Self.ask(other, "DELETE /a")
     try other.catalog.saveSegments(on: disk, least: 100)
     let file = try disk.names().first { $0.hasPrefix("segments-") }
@@ -134,7 +134,7 @@ import Testing
     clock.advance(byMilliseconds: 1000)
     try engine.advance()
     #expect(segmentCount() == 2)
-    // With an interval of its own an index is refreshed whoever asks.
+    // With an explicit refresh interval, the index refreshes even without searches.
     _ = try Self.ask(engine, "PUT /a/_settings {\"index\": {\"refresh_interval\": \"1s\"}}")
     for id in 5..<9 { try write(id) }
     #expect(segmentCount() > 2)

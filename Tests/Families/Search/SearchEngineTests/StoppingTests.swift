@@ -5,7 +5,7 @@ import Testing
 @testable import SearchEngine
 
 @Suite struct StoppingTests {
-  /// Counts how often a statement asks whether it may go on, and lets it.
+  /// Counts a statement's polls without ever interrupting it.
   private final class Polls: MemoryGauge {
     var count = 0
     func freeBytes(wanted: Int) -> Int {

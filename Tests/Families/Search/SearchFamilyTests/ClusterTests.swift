@@ -3,7 +3,7 @@ import ServerKit
 import TestKit
 import Testing
 
-/// search on several nodes.
+/// Tests of the search engine on a multi-node cluster.
 struct ClusterTests {
   @Test(arguments: try GoldenScript.all(in: "Scripts/Cluster"))
   func `a cluster responds as the script says`(script: GoldenScript) throws {

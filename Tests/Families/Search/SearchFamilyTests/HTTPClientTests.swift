@@ -35,7 +35,7 @@ struct HTTPClientTests {
     #expect(warnings.map { $0.drop { $0 != " " }.drop { $0 == " " } } == [#"old, "x""#, "slow"])
   }
 
-  /// - Parameter status: the status and headers of each response but the greeting.
+  /// - Parameter status: the status and headers of each response except the greeting.
   private func connectToHTTP(status: @escaping () -> String) {
     prompt.network.others[1] = { request in
       guard !request.isEmpty else { return [] }

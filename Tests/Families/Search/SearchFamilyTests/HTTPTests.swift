@@ -19,7 +19,7 @@ struct HTTPTests {
   func takesABodyHoweverItComes(_ rest: String) {
     let harness = harness()
     let head = "PUT /pets/_doc/1 HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
-    // Byte by byte: nothing may depend on how the network cuts it.
+    // Send one byte at a time, since the result must not depend on packet boundaries.
     let answer = Array((head + rest).utf8).reduce(into: [UInt8]()) {
       $0 += harness.send([$1], from: 1)
     }
@@ -68,7 +68,7 @@ struct HTTPTests {
     #expect(harness.ended == [1])
   }
 
-  /// What a page in a browser may send without being asked.
+  /// A web page can send these content types without a CORS preflight.
   @Test func refusesBodiesOfOtherTypes() {
     let answer = harness().send(
       "POST /pets/_doc HTTP/1.1\r\nContent-Type: text/plain\r\nContent-Length: 2\r\n\r\n{}", from: 1

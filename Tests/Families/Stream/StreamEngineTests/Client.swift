@@ -3,7 +3,7 @@ import TestKit
 
 @testable import StreamEngine
 
-/// An engine over a disk in memory, and its sessions: what properties are tried with.
+/// A stream engine on an in-memory disk and its sessions, for property tests.
 final class Client {
   let disk = MemoryDisk()
   let clock = VirtualClock()
@@ -16,7 +16,7 @@ final class Client {
     try StreamEngine(Environment(time: clock, disk: disk, interrupt: InterruptFlag(), seed: 1))
   }
 
-  /// Runs a statement and gives the records that it answers.
+  /// Runs a statement and returns its result records.
   @discardableResult
   func run(_ statement: String, as name: String = "main") throws -> [Record] {
     try engine.advance()
@@ -26,7 +26,7 @@ final class Client {
     return records
   }
 
-  /// Ends a session as a program does that ends well.
+  /// Closes a session cleanly.
   func close(_ name: String) { sessions.removeValue(forKey: name)?.close() }
 
   func pass(_ milliseconds: Int64) throws {
@@ -34,14 +34,14 @@ final class Client {
     try engine.advance()
   }
 
-  /// Loses power; of what was not synced, a random part is on the disk.
+  /// Simulates a power failure in which a random part of the unsynced data survives.
   func crash(_ random: inout SeededRandom) throws {
     disk.crash(tearing: &random)
     sessions.removeAll()
     engine = try Self.open(disk, clock)
   }
 
-  /// The values of a topic, partition by partition.
+  /// Returns a topic's record values, grouped by partition.
   func values(of topic: String, isCommittedOnly: Bool = false) throws -> [[String]] {
     try engine.broker.topic(topic).partitions.map { log in
       try log.fetch(from: log.startOffset, isCommittedOnly: isCommittedOnly).messages.map {

@@ -4,7 +4,7 @@ import Testing
 
 @testable import StreamEngine
 
-/// Messages of Kafka's clients, as the engine gets them.
+/// Kafka client requests, sent directly to the engine.
 @Suite struct DriverTests {
   private let client: Client
   private let session: StreamSession
@@ -45,7 +45,7 @@ import Testing
     return Array(builder.bytes)
   }
 
-  /// - Returns: the answer about partition 0.
+  /// - Returns: the response for partition 0.
   private func produce(_ records: [UInt8], to topic: String = "t", version: Int = 9) throws
     -> MessageFields?
   {
@@ -56,7 +56,7 @@ import Testing
     return answer?.list("topics").first?.list("partitions").first
   }
 
-  /// What is wrong with a batch, and Kafka's number of that.
+  /// Batch validation cases: the defect, the batch and Kafka's error code.
   private static let refused: [(what: String, batch: [UInt8], code: Int64)] = [
     ("nothing", batch(["a", "b"]), 0), ("no batch", [], 87), ("a key is missing", batch([nil]), 87),
     ("cut off", Array(batch(["a"]).dropLast()), 2),

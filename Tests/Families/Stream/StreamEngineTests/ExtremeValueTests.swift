@@ -4,7 +4,7 @@ import Testing
 
 @testable import StreamEngine
 
-/// The largest and smallest times, and expressions that want more than there is.
+/// Extreme timestamps, and expressions that exhaust memory.
 @Suite struct ExtremeValueTests {
   private static let times: [Int64] = [.min, .min + 1, -1, 0, .max - 700_000_000, .max - 1, .max]
 

@@ -2,7 +2,7 @@ import StreamEngine
 import TestKit
 import Testing
 
-/// The family as its users see it.
+/// User-level tests of the stream engine.
 @Suite struct FamilyTests {
   /// Every block starts from an empty broker.
   @Test(arguments: try GoldenScript.all())

@@ -4,9 +4,9 @@ import Testing
 
 @testable import StreamEngine
 
-/// What Kafka promises, counted under crashes.
+/// Checks Kafka's delivery guarantees across crashes.
 @Suite struct GuaranteeTests {
-  /// A consumer that is told when to commit.
+  /// A delivery guarantee, which determines when the consumer commits.
   private enum Promise: CaseIterable {
     case atMostOnce, atLeastOnce, exactlyOnce
   }
@@ -22,7 +22,7 @@ import Testing
     }
   }
 
-  /// Sends numbered records, handles them in another session, and cuts the power now and then.
+  /// Produces numbered records, processes them in another session, and crashes at random.
   private static func complaint(about promise: Promise, _ random: inout SeededRandom) throws
     -> String?
   {
@@ -43,7 +43,8 @@ import Testing
       default: try client.crash(&random)
       }
     }
-    // Whatever is left is handled in peace; transactions of dead producers end first.
+    // Process the remaining records without crashes, after the transactions of dead producers time
+    // out.
     try client.pass(900_000)
     for _ in 0..<number { try handle(promise, client, nil, &handled) }
     guard try client.values(of: "in") == sent else { return "records are missing or out of order" }
@@ -59,7 +60,7 @@ import Testing
     }
   }
 
-  /// Handles some records; between any two steps the power may go.
+  /// Processes some records, and may crash between any two steps.
   private static func handle(
     _ promise: Promise, _ client: Client, _ random: UnsafeMutablePointer<SeededRandom>?,
     _ handled: inout [String]

@@ -5,7 +5,7 @@ import Testing
 
 @testable import StreamEngine
 
-/// Whatever is typed, in whatever order: there is an answer, and the broker goes on.
+/// Any sequence of input lines gets responses and leaves the broker usable.
 @Suite struct LineFuzzTests {
   private static let names = ["t", "u", "g", "c", "tx", "a", "t-0", "s", "missing"]
   private static let values = [
@@ -34,7 +34,8 @@ import Testing
     "\\prove",
   ]
 
-  /// How the broker reports an internal failure. The disk never fails here, so each is a bug.
+  /// Messages with which the broker reports an internal failure. The disk never fails here, so each
+  /// indicates a bug.
   private static let failures = [
     "KafkaStorageException", "UnknownServerException", "ERROR device:", "ERROR damaged:",
     "is damaged at offset",

@@ -14,7 +14,8 @@ import Testing
 /// One partition with small segments. Records range from one byte to more than a direct write.
 private struct LogModel: UndoableModel {
   let policy: String
-  /// By offset, including those before ``start`` and those that compaction may remove.
+  /// Records indexed by offset, including those before ``start`` and those that compaction may
+  /// remove.
   private var records: [Message] = []
   private var start = 0
 

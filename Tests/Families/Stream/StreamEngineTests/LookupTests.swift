@@ -4,7 +4,7 @@ import Testing
 
 @testable import StreamEngine
 
-/// The tables and heaps that replace scans, each against the scan.
+/// Compares each lookup table and heap with the scan that it replaces.
 @Suite struct LookupTests {
   private static let options = "VALUE_FORMAT='JSON', PARTITIONS=2);"
 

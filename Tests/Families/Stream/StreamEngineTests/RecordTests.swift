@@ -5,7 +5,7 @@ import Testing
 
 @testable import StreamEngine
 
-/// Bytes: batches, indexes, what people type.
+/// Byte-level tests of record batches, indexes and typed input.
 @Suite struct RecordTests {
   private static func message(_ random: inout SeededRandom) -> Message {
     Message(
@@ -39,7 +39,7 @@ import Testing
     }
   }
 
-  /// `abcdefgh` so many times, as the libraries of Python's clients pack it.
+  /// `abcdefgh` repeated `count` times, as compressed by the libraries of the Python clients.
   private static let packed: [(type: CompressionType, count: Int, text: String)] = [
     (
       .lz4, 9000,
@@ -89,7 +89,7 @@ import Testing
     #expect(rest.isEmpty)
   }
 
-  /// Nil if the batch is not whole.
+  /// Decodes a batch. Returns nil if it is truncated or corrupt.
   private static func read(_ bytes: [UInt8]) throws -> [Message]? {
     try bytes.withUnsafeBytes { bytes in
       guard let header = BatchHeader(bytes), header.isWhole(in: bytes) else { return nil }
@@ -150,7 +150,7 @@ import Testing
     }
   }
 
-  /// Words that mean something, in any order.
+  /// Feeds valid command words to the engine in random order.
   @Test func `nothing typed ends the process`() {
     let words = [
       "topic", "create", "t", "partitions=3", "partitions=99999999", "produce", "key=a", "{\"a\":",

@@ -4,11 +4,11 @@ import Testing
 
 @testable import StreamEngine
 
-/// An option is honored, or refused before anything is done.
+/// An option is either honored or rejected before anything is done.
 @Suite struct ToolOptionTests {
   private static let reset = "kafka-consumer-groups --reset-offsets --group g "
 
-  /// Each line, with a part of its error.
+  /// Commands, each with a substring of its expected error.
   private static let refused: KeyValuePairs<String, String> = [
     "kafka-topics.sh --delete --topic t --dry-run": "--dry-run is not a recognized option",
     "kafka-topics --delete --topic t -dry-run": "--dry-run is not a recognized option",

@@ -2,7 +2,7 @@ import EngineAPI
 import TestKit
 
 extension Workload {
-  /// What must survive every fault: records, offsets, transactions, topics, segments.
+  /// A workload whose records, offsets, transactions, topics and segments must survive every fault.
   static let durable = Workload(
     family: "stream",
     setup: [

@@ -3,7 +3,7 @@ import StreamFamily
 import TestKit
 import Testing
 
-/// stream on several nodes.
+/// Tests of the stream engine on a multi-node cluster.
 struct ClusterTests {
   @Test(arguments: try GoldenScript.all(in: "Scripts/Cluster"))
   func `a cluster responds as the script says`(script: GoldenScript) throws {

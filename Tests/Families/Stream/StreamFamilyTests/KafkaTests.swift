@@ -10,7 +10,7 @@ import Testing
 @testable import StreamEngine
 @testable import Workbench
 
-/// Kafka's protocol, from bytes to bytes.
+/// Byte-level tests of Kafka's wire protocol.
 @Suite struct KafkaTests {
   private let harness = Harness([streamFamily])
 
@@ -22,7 +22,7 @@ import Testing
     return BigEndian.bytes(Int32(head.count + fields.count)) + head + fields
   }
 
-  /// Sends a message as a client does.
+  /// Encodes and sends a request, and returns the raw response.
   private func send(_ name: String, _ version: Int, _ request: Value, from socket: Int) throws
     -> [UInt8]
   {
@@ -49,7 +49,7 @@ import Testing
     try Self.read(try send(name, version, request, from: socket), name, version)
   }
 
-  /// What a session of the prompt gets for a statement.
+  /// Runs a statement in the prompt's session and returns its records as text.
   private func run(_ statement: String) throws -> String {
     let host = try harness.workbench.host(0)
     let conversation = try host.hostedSession(named: "main")
@@ -84,9 +84,10 @@ import Testing
     return try #require(answer.list("topics").first?.list("partitions").first)
   }
 
-  // What real clients send.
+  // MARK: - Recorded clients
 
-  /// The ids of a group's members have the same size, so one can stand for another.
+  /// Replays a recording. Member IDs all have the same length, so the recorded one is replaced with
+  /// the assigned one.
   private func replay(_ recording: [String], from socket: Int) -> [[UInt8]] {
     var (recorded, given) = ([UInt8](), [UInt8]())
     return recording.map { text in
@@ -105,7 +106,7 @@ import Testing
     }
   }
 
-  /// The text that follows another one, with its size in front.
+  /// Returns the length-prefixed string that starts `count` bytes after `name`.
   private static func memberID(_ bytes: [UInt8], behind name: String, skipping count: Int)
     -> [UInt8]?
   {
@@ -150,7 +151,7 @@ import Testing
     #expect(try ask("Metadata", 1, from: other).list("brokers").first?.integer("port") == 9092)
   }
 
-  // Shards.
+  // MARK: - Shards
 
   private func partitions(_ name: String, _ version: Int, _ request: Value, from socket: Int) throws
     -> [MessageFields]
@@ -215,7 +216,7 @@ import Testing
       ])
   }
 
-  // What clients rely on.
+  // MARK: - Behavior that clients rely on
 
   @Test func `every request keeps its stored form`() throws {
     for message in DriverMessages.all {
@@ -270,7 +271,7 @@ import Testing
     #expect(harness.take(reader).isEmpty)
     harness.wait(milliseconds: 1)
     #expect(!harness.take(reader).isEmpty)
-    // Questions are in no journal.
+    // Read-only requests are not recorded in the undo journal.
     #expect(try harness.workbench.undo(in: nil).map(\.description) == ["Produce/7"])
   }
 
@@ -305,7 +306,7 @@ import Testing
     #expect(try run("group members g").contains("partitions t-1 t-2 t-3"))
     let beat: Value = ["group": "g", "generation": generation, "member": .text(id)]
     #expect(try ask("Heartbeat", 3, beat, from: driver).integer("error") == 0)
-    // Whoever is not heard of any more is given up.
+    // A member that stops sending heartbeats is removed from the group.
     harness.wait(milliseconds: 10_000)
     #expect(try ask("Heartbeat", 3, beat, from: driver).integer("error") == 25)
     #expect(try run("group members g").contains("partitions t-0 t-1 t-2 t-3"))

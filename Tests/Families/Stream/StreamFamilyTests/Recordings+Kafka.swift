@@ -1,7 +1,7 @@
 import ServerKit
 
 extension Recordings {
-  /// kafka-python 3.0.13: two records, the first with a key and a header.
+  /// Recorded from kafka-python 3.0.13. It produces two records, the first with a key and a header.
   static let kafkaProducer: [String] = [
     """
     AAAAJAASAAQAAAABAARzaG9wAA1rYWZrYS1weXRob24HMy4wLjEzAA==
@@ -30,7 +30,7 @@ extension Recordings {
     5WgBAAABi8/laAEAAAAAAAAD6AAAAAAAAQAAAAEUAAAAAQhtaWxrAAAAAA==
     """,
   ]
-  /// A member of the group `billing` reads them, commits and leaves.
+  /// A member of the group `billing` consumes those records, commits and leaves.
   static let kafkaConsumer: [String] = [
     """
     AAAAJAASAAQAAAABAARkZXNrAA1rYWZrYS1weXRob24HMy4wLjEzAA==

@@ -4,7 +4,7 @@ import Testing
 
 @testable import WideColumnEngine
 
-/// COPY: what a file is given is what it gives back.
+/// COPY TO and COPY FROM round-trip values through a file.
 @Suite struct CopyTests {
   @Test func `values come back from the lines that they became`() throws {
     let harness = try Harness()

@@ -5,17 +5,17 @@ import Testing
 
 @testable import WideColumnEngine
 
-/// Lives of an engine with power cuts at any place: between flushes, after them, again and again.
+/// Crashes an engine repeatedly at arbitrary points, including between and after flushes.
 ///
-/// After a cut there is what was there after some statement, and not an earlier one than the last
-/// that was durable; what is written from there on must stay just the same.
+/// Recovery must restore the state after some statement no older than the last durable one. The
+/// same must hold for writes made after recovery.
 @Suite struct CrashTests {
   enum Step: Equatable {
-    /// Large values fill memtables, so that they are flushed in the middle of a life.
+    /// Large values fill the memtables and force flushes during a run.
     case insert(k: Int, v: Int, isLarge: Bool)
     case delete(k: Int)
     case deleteAll
-    /// Into both tables, or neither.
+    /// Writes atomically to both tables.
     case batch(k: Int, v: Int)
     case flush, compact, sync, reopen, crash, tear(seed: UInt64)
 
@@ -57,7 +57,8 @@ import Testing
 
   private static let padding = String(repeating: "x", count: 150_000)
 
-  /// An engine, and what may be found in it after a power cut: the oldest state is durable.
+  /// An engine and the states that are valid after a crash. The oldest of them is the last durable
+  /// one.
   private final class Life {
     let disk = MemoryDisk()
     let harness: Harness
@@ -141,7 +142,7 @@ import Testing
     }
   }
 
-  /// Takes the mark of a sound log from a disk, as directories of earlier states have none.
+  /// Removes the log version marker, which data directories from earlier releases lack.
   private static func age(_ disk: any Disk) throws {
     var options = LSMTreeOptions(name: "schema")
     options.memtableSizeBytesMax = 64 << 10
@@ -172,13 +173,14 @@ import Testing
     for k in 0..<8 { try harness.execute("INSERT INTO t (k) VALUES (\(k))") }
     let log = harness.engine.store.log.log
     let name = log.fileName
-    // A table was made of what a power cut then took from the log …
+    // An SSTable was flushed from log records that a crash then lost.
     try harness.engine.store.trees[table.id]?.flush()
     var image = try disk.image()
     image.files[name]?.resize(to: 24)
     try disk.restore(image)
     try Self.age(disk)
-    // … and other records took their place, one of them with a key that ended the process.
+    // Other records reused those log positions, one of them with a key that used to crash the
+    // process.
     let (old, _) = try WriteAheadLog.open(on: disk, prefix: CommitLog.prefix, from: 0) { _, _ in }
     for k in 100..<103 { old.append(Self.record(table, k: Int32(k))) }
     old.append(Self.record(table, k: 999, keySize: 70_000))

@@ -4,9 +4,9 @@ import Testing
 
 @testable import WideColumnEngine
 
-/// What drivers get that prepare statements and take rows in pages.
+/// Prepared statements and paging, as drivers use them.
 @Suite struct DriversTests {
-  /// A request of version 5.
+  /// Encodes a request's parameters, by default for protocol version 5.
   private static func request(
     _ values: [[UInt8]?] = [], pageSize: Int32? = nil, state: [UInt8]? = nil,
     version: UInt8 = 5
@@ -36,7 +36,7 @@ import Testing
     var state: [UInt8]?
   }
 
-  /// Rows as their bytes; all columns are ints.
+  /// Decodes a page of rows. All columns must be ints.
   private static func page(_ outcome: Outcome) throws -> Page {
     guard case .reply(.array(let parts)) = outcome, case .bulk(let body)? = parts.first else {
       return Page()
@@ -84,7 +84,7 @@ import Testing
         "INSERT INTO t (p, c, v) VALUES (\(row % 5), \(row / 5), \(row % 3))")
     }
     try harness.execute("INSERT INTO t (p, s) VALUES (4, 4)")
-    // A partition that has nothing but its static column.
+    // A partition that has only its static column.
     try harness.execute("INSERT INTO t (p, s) VALUES (9, 4)")
     func page(_ size: Int32?, after state: [UInt8]?) throws -> Page {
       let words = [Array(query.utf8), Self.request(pageSize: size, state: state)]
@@ -92,7 +92,7 @@ import Testing
     }
     let whole = try page(nil, after: nil)
     #expect(whole.state == nil && !whole.rows.isEmpty)
-    // Each page of a system table builds the whole table again.
+    // Fetching each page of a system table rebuilds the whole table.
     let sizeMin = query.contains("system_schema") ? Effort.size(short: 7, long: 1) : 1
     for size in sizeMin...7 {
       var rows: [[UInt8]] = []
@@ -107,7 +107,7 @@ import Testing
     }
   }
 
-  /// Types, what a driver sends for them, and what is kept or said.
+  /// Each case has a type, the bytes that a driver sends, and the stored value or error message.
   @Test(arguments: [
     ("int", "00000007", "7"), ("int", "0007", "Expected 4 or 0 byte int (2)"),
     ("set<int>", "00000002 00000004 00000002 00000004 00000001", "{1, 2}"),

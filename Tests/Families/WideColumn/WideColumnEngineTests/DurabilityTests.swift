@@ -4,7 +4,7 @@ import Testing
 
 @testable import WideColumnEngine
 
-/// What was acknowledged under `commitlog_sync: batch` is there after any fault and any crash.
+/// Under `commitlog_sync: batch`, acknowledged writes survive any disk fault or crash.
 @Suite struct DurabilityTests {
   static let workload: [String] = {
     var lines = [
@@ -28,7 +28,7 @@ import Testing
     return lines + ["TRUNCATE n", "UPDATE n SET x = x + 1 WHERE k = 2"]
   }()
 
-  /// All rows of both tables; nil where there is no such table.
+  /// Returns all rows of both tables. A missing table counts as empty.
   private static func contents(_ harness: Harness) -> [String] {
     ["SELECT k, c, v, s FROM ks.t", "SELECT * FROM ks.n"].map { statement in
       let rows = (try? harness.rows(statement)) ?? []

@@ -79,7 +79,7 @@ private let scope = SelectionScope(
     .init(name: "v", type: .int, isPrimaryKey: false),
   ], partitionKey: ["k"])
 
-/// The names, types and values of a selection over two rows, or its error.
+/// Returns the column names, types and values of a selection over two rows, or its error.
 private func selected(_ selection: String) throws -> String {
   let parsed = try CQLParser.parse(Array("SELECT \(selection) FROM t".utf8))
   guard case .select(let select) = parsed.statement else { return "" }
@@ -181,7 +181,7 @@ func `Tokens are Cassandra's`(hex: String, due: Int64) {
   #expect(UUIDValue.version(sources.uuid()) == 4)
 }
 
-/// A random selector, right or wrong.
+/// Generates a random selector, which may be invalid.
 private func randomSelector(_ random: inout SeededRandom, depth: Int) -> String {
   let leaves = [
     "k", "d", "l", "m", "v", "1", "-9223372036854775808", "1.5", "'a'", "null", "?", "0x00", "1h",

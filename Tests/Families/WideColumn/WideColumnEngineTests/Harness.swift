@@ -4,8 +4,8 @@ import TestKit
 
 @testable import WideColumnEngine
 
-/// A cql engine on a disk in memory and a clock that stands still, driven by statements and
-/// answering with what a terminal without colours shows.
+/// A cql engine on an in-memory disk with a manual clock. It takes statements and returns uncolored
+/// terminal output.
 final class Harness {
   let disk: any Disk
   let clock = VirtualClock()
@@ -20,13 +20,13 @@ final class Harness {
         time: clock, disk: disk, interrupt: InterruptFlag(), seed: seed))
   }
 
-  /// Opens the engine anew over what its disk holds.
+  /// Reopens the engine from its disk.
   func reopen() throws(EngineError) {
     sessions = [:]
     engine = try WideColumnEngine(environment: engine.environment)
   }
 
-  /// Empties everything but for a keyspace that is in use.
+  /// Clears the disk, then creates and selects the keyspace `ks`.
   func reset() throws(EngineError) {
     do throws(DiskError) { try disk.restore(DiskImage()) } catch { throw .device(error) }
     try reopen()
@@ -54,8 +54,8 @@ final class Harness {
     return try session().execute(bytes.span, parameters: parameters)
   }
 
-  /// Runs one statement, or `advance 500` (ms) on the clock, `flush`, `compact`, `reopen`, `crash`,
-  /// `why`, `view TOPIC …` on the engine; answers with what a terminal shows.
+  /// Runs one line and returns its terminal output. `advance 500` advances the clock by 500 ms.
+  /// `flush`, `compact`, `reopen`, `crash`, `why` and `view TOPIC …` act on the engine.
   func run(_ line: String) -> String {
     do throws(EngineError) {
       return try answer(to: line)
@@ -65,7 +65,7 @@ final class Harness {
   }
 
   private func answer(to line: String) throws(EngineError) -> String {
-    // Commands are short, and a statement can have megabytes.
+    // Split only a prefix, since commands are short but a statement can be megabytes long.
     let words = line.prefix(200).split(separator: " ").map(String.init)
     switch words.first {
     case "advance":

@@ -9,7 +9,7 @@ import Testing
 @Suite struct IndexAgainstScanTests {
   enum Access: CaseIterable { case legacyIndexes, storageAttachedIndexes, views }
 
-  /// A row of the scan. The numbers of a collection are in the order in which it prints them.
+  /// A row from the base table scan. A collection's numbers are in printed order.
   private struct ScannedRow {
     let cells: [String?]
 
@@ -32,7 +32,7 @@ import Testing
     var notNull: [String] = []
     var values = ["v", "w", "l", "e", "m", "ttl(v)", "ttl(w)", "writetime(v)", "writetime(w)"]
 
-    /// Those of ``values`` that do not apply to a column of the view's key.
+    /// The key columns, followed by the entries of ``values`` that do not refer to a key column.
     var selected: [String] {
       key + values.filter { value in !key.contains { value == $0 || value.hasSuffix("(\($0))") } }
     }
@@ -68,8 +68,8 @@ import Testing
     return all[random.below(all.count)]
   }
 
-  /// Most writes go to a few rows and have timestamps of their own, so that many of them arrive
-  /// after a newer write or tombstone, or tie with one.
+  /// Most writes go to a few rows and have explicit timestamps, so that many of them arrive after a
+  /// newer write or tombstone, or tie with one.
   private static func write(_ random: inout SeededRandom) -> String {
     let isHot = random.chance(3, in: 4)
     let (p, q, c) = (random.below(isHot ? 3 : 20), random.below(isHot ? 2 : 5), random.below(4))
@@ -95,7 +95,7 @@ import Testing
     }
   }
 
-  /// A line for ``Harness/run(_:)``.
+  /// Generates a random line for ``Harness/run(_:)``.
   private static func step(_ random: inout SeededRandom) -> String {
     switch random.below(100) {
     case 0, 1: "advance 1000"

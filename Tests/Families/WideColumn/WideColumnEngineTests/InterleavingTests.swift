@@ -3,7 +3,7 @@ import Testing
 
 @testable import WideColumnEngine
 
-/// What other sessions may do while a statement is paused.
+/// Which statements other sessions may run while a statement is paused.
 @Suite struct InterleavingTests {
   private final class Scheduler: StatementScheduler {
     var work: () -> Void = {}

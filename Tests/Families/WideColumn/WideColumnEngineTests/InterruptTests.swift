@@ -4,7 +4,7 @@ import Testing
 
 @testable import WideColumnEngine
 
-/// Whatever may take long ends when it is cancelled, and leaves everything as it was.
+/// Long-running operations stop when canceled and leave the data unchanged.
 @Suite struct InterruptTests {
   private static func filled() throws -> Harness {
     let harness = try Harness()
@@ -16,7 +16,7 @@ import Testing
     for k in 0..<4 {
       for c in 0..<100 { try harness.execute("INSERT INTO t (k, c, v) VALUES (\(k), \(c), \(c))") }
     }
-    // Cells that are deleted one by one: nothing but tombstones to step over.
+    // Delete rows one by one, so that a scan has only tombstones to skip.
     for c in 0..<1_200 { try harness.execute("DELETE FROM dead WHERE k = 1 AND c = \(c)") }
     for c in 0..<1_200 {
       try harness.execute("INSERT INTO dead (k, c) VALUES (1, \(c)) USING TTL 1")

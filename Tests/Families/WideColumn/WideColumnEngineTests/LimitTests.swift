@@ -5,10 +5,11 @@ import Testing
 
 @testable import WideColumnEngine
 
-/// Inputs at and over the limits of sizes: refused in Cassandra's words before anything is logged,
-/// so that the next statement runs and the next opening finds all.
+/// Inputs at and above size limits. Oversized input is rejected with Cassandra's message before
+/// anything is logged, so later statements and recovery are unaffected.
 @Suite struct LimitTests {
-  /// Statements with `$n` for a text of n bytes, and the beginning of the answer.
+  /// Statements in which `$n` expands to a string of n bytes, each with a prefix of the expected
+  /// output.
   private static let rows: [(statement: String, answer: String)] = [
     ("INSERT INTO one (a, b) VALUES ('$65535', 1)", "ok"),
     ("INSERT INTO one (a, b) VALUES ('$65536', 1)", tooLong(65_536)),

@@ -3,7 +3,7 @@ import Testing
 
 @testable import WideColumnEngine
 
-/// Short statements that multiply their input.
+/// Short statements whose results are far larger than their input.
 @Suite struct MemoryLimitTests {
   private final class Gauge: MemoryGauge {
     func freeBytes(wanted: Int) -> Int { 2 << 20 }

@@ -4,9 +4,9 @@ import Testing
 
 @testable import WideColumnEngine
 
-/// Random writes and deletions with timestamps of their own, against a plain model of what the
-/// rules say: for each column the highest timestamp wins, a deletion wins a tie, and a tie of
-/// values goes to the greater one.
+/// Compares random writes and deletions with explicit timestamps against a last-write-wins model.
+/// For each column the highest timestamp wins. On a tie, a deletion beats a value, and the greater
+/// value beats the smaller.
 @Suite struct ModelTests {
   enum Step: Equatable {
     case insert(k: Int, c: Int, v: Int, at: Int)
@@ -37,7 +37,7 @@ import Testing
     }
   }
 
-  /// What the rules say.
+  /// A reference model of last-write-wins reconciliation.
   struct Model {
     struct Row {
       var marker: Int?
@@ -76,7 +76,7 @@ import Testing
       }
     }
 
-    /// Key, clustering, value of every row that is there.
+    /// The partition key, clustering key and value of every live row.
     var visible: [String] {
       rows.compactMap { key, row -> String? in
         let value = row.value.flatMap { $0.at > max(row.tombstone, row.deletedAt) ? $0.v : nil }
@@ -213,7 +213,7 @@ import Testing
 }
 
 extension Harness {
-  /// The cells of a result; nil for null.
+  /// Returns the cells of the statement's result, with nil for null.
   func rows(_ statement: String) throws(EngineError) -> [[String?]] {
     guard case .rows(let source) = try execute(statement) else { return [] }
     var rows: [[String?]] = []

@@ -1,6 +1,6 @@
 @testable import WideColumnEngine
 
-/// Prints syntax trees on a line, for tables of tests.
+/// Prints a syntax tree on one line, for table-driven tests.
 enum StatementPrinter {
   static func text(_ statement: Statement) -> String {
     switch statement {

@@ -4,7 +4,7 @@ import Testing
 
 @testable import WideColumnEngine
 
-/// What a text parses to, printed, or its error with the place that it points at.
+/// Returns the printed syntax tree of `text`, or its error and the error's span.
 private func parsed(_ text: String) -> String {
   do throws(EngineError) {
     return StatementPrinter.text(try CQLParser.parse(Array(text.utf8)).statement)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import WideColumnEngine
 
-/// An engine that keeps plans answers as one that forgets them before each statement.
+/// An engine with a plan cache gives the same results as one that clears it before each statement.
 @Suite struct PlanCacheTests {
   private static let tables = [
     "CREATE TABLE t (k int, c int, d text, s int STATIC, v int, u uuid, l list<int>,"
@@ -14,7 +14,8 @@ import Testing
     "CREATE TABLE other.t (k int, c int, d text, v bigint, PRIMARY KEY ((k, c), d))",
   ]
 
-  /// `#` stands for a number and `@` for a text; now and then either is something that fails.
+  /// Statement templates. `#` is replaced by a number and `@` by a string, occasionally an invalid
+  /// one.
   private static let shapes = [
     "INSERT INTO t (v, k, c, d) VALUES (#, #, #, @)", "INSERT INTO t (k, s) VALUES (#, #)",
     "INSERT INTO t (k, c, d, u, l, m) VALUES (#, #, @, uuid(), [#, #], {@: #}) USING TTL #",

@@ -4,8 +4,8 @@ import Testing
 
 @testable import WideColumnEngine
 
-/// The same statements over the same image, at the same times, give the same state: what `\undo`
-/// and `\fork` rely on.
+/// Replaying the same statements on the same image at the same times gives the same state. `\undo`
+/// and `\fork` depend on this.
 @Suite struct ReplayTests {
   private static func statement(_ random: inout SeededRandom) -> String {
     let k = random.below(4)
@@ -52,7 +52,7 @@ import Testing
         "CREATE TABLE n (k int PRIMARY KEY, x counter)",
       ] { try harness.execute(line) }
       for _ in 0..<random.below(25) { _ = harness.run(Self.statement(&random)) }
-      // As the shell does it.
+      // Take the image as the shell does.
       try harness.engine.settle()
       let image = try disk.image()
       harness.engine.reseed(7)

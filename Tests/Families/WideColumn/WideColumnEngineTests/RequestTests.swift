@@ -3,7 +3,7 @@ import Testing
 
 @testable import WideColumnEngine
 
-/// How a request describes itself, and how it is stored.
+/// Classification and storage format of requests.
 @Suite struct RequestTests {
   private static func prompt(_ text: String, _ parameters: Parameters = .none) -> CQLRequest {
     CQLRequest(prompt: Array(text.utf8), parameters: parameters)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import WideColumnEngine
 
-/// A random value of a type, small numbers and common prefixes more often than not.
+/// Generates a random value of `type`, biased toward small numbers and shared prefixes.
 private func value(of type: CQLType, _ random: inout SeededRandom) -> [UInt8] {
   func bytes(_ count: Int, _ random: inout SeededRandom) -> [UInt8] {
     (0..<count).map { _ in random.chance(1, in: 3) ? 0 : UInt8(random.below(256)) }
@@ -44,7 +44,8 @@ private func value(of type: CQLType, _ random: inout SeededRandom) -> [UInt8] {
   }
 }
 
-/// The order of types, told in another way than by their ordered bytes; nil where there is none.
+/// Whether `a` sorts before `b`, computed without the byte-comparable encoding. Nil if there is no
+/// reference order.
 private func model(_ type: CQLType, _ a: [UInt8], _ b: [UInt8]) -> Bool? {
   switch type {
   case .varint, .int, .smallint, .tinyint, .bigint, .timestamp:

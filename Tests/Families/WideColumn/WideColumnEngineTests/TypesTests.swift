@@ -3,7 +3,7 @@ import Testing
 
 @testable import WideColumnEngine
 
-/// A type by its name in CQL.
+/// Resolves a CQL type name.
 func type(_ name: String) throws -> CQLType {
   var parser = CQLParser(Array(name.utf8))
   let user = UserType(
@@ -14,7 +14,7 @@ func type(_ name: String) throws -> CQLType {
   }
 }
 
-/// A context at 2020-01-02 03:04:05.678.
+/// Returns an evaluation context whose time is 2020-01-02 03:04:05.678.
 func context(_ parameters: Parameters = .none) -> EvaluationContext {
   EvaluationContext(
     keyspace: "ks", markers: .parameters(parameters), nowMilliseconds: 1_577_934_245_678,
@@ -22,13 +22,13 @@ func context(_ parameters: Parameters = .none) -> EvaluationContext {
     tokenColumns: [ColumnSchema(name: "k", type: .int, kind: .partition, id: 1)])
 }
 
-/// The value of a term for a column `v`.
+/// Evaluates a term as the value of a column `v`.
 func value(of text: String, as type: CQLType) throws(EngineError) -> [UInt8]? {
   var parser = CQLParser(Array(text.utf8))
   return try parser.term().value(for: Receiver(name: "v", type: type), in: context())
 }
 
-/// What a term says as JSON, or why it says nothing.
+/// Returns a term's value as JSON, or its error message.
 private func json(of text: String, as name: String) throws -> String {
   let type = try type(name)
   do throws(EngineError) {

@@ -3,9 +3,9 @@ import EngineAPI
 @testable import CQLWire
 @testable import Server
 
-/// What Cassandra's drivers get, as text: `ready`, `rows a=1 b=x`, `error 2200 …`.
+/// Formats CQL protocol responses as text: `ready`, `rows a=1 b=x`, `error 2200 …`.
 enum CQLAnswers {
-  /// - Parameter isFramed: the answers stand in frames, as they do in version 5 behind READY.
+  /// - Parameter isFramed: whether responses are wrapped in frames, as in version 5 after READY.
   static func texts(in output: [UInt8], isFramed: Bool = false) throws -> [String] {
     var rest = output
     if isFramed {
@@ -18,7 +18,7 @@ enum CQLAnswers {
     }
     var texts: [String] = []
     while rest.count >= CQLEnvelope.headerSizeBytes {
-      // Answers have the highest bit, and are read as requests here.
+      // Clear the version's direction bit, so that the response can be parsed as a request.
       rest[0] &= 0x7F
       guard let (envelope, size) = try CQLEnvelope.read(rest.span) else { break }
       texts.append(try text(of: envelope))
@@ -95,7 +95,7 @@ enum CQLAnswers {
     return text
   }
 
-  /// - Parameter type: 9 is an int.
+  /// - Parameter type: the protocol's type ID, where 9 is `int`.
   private static func cell(_ reader: inout RecordReader, _ type: UInt16) throws(RecordFault)
     -> String
   {

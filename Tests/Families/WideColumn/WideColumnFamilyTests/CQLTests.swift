@@ -10,11 +10,11 @@ import WideColumnFamily
 @testable import WideColumnEngine
 @testable import Workbench
 
-/// Cassandra's protocol, from bytes to bytes.
+/// Byte-level tests of Cassandra's native protocol.
 @Suite struct CQLTests {
   private let harness = Harness([wideColumnFamily])
 
-  /// A request of version 4.
+  /// Encodes a request, by default for protocol version 4.
   private static func message(
     _ opcode: CQLEnvelope.Opcode, _ body: [UInt8] = [], version: UInt8 = 4, flags: UInt8 = 0
   ) -> [UInt8] {
@@ -29,7 +29,7 @@ import WideColumnFamily
     return message(.startup, body, version: version)
   }
 
-  /// At consistency ONE, without options.
+  /// Encodes a QUERY at consistency ONE with no options.
   private static func query(_ text: String, flags: UInt8 = 0) -> [UInt8] {
     var body: [UInt8] = []
     body.append(text.utf8, sizedBy: Int32.self)
@@ -71,7 +71,7 @@ import WideColumnFamily
     #expect(harness.workbench.clients.first?.program == "Apache Cassandra Python Driver 3.30.1")
   }
 
-  /// Bytes that are no request, and the answer that ends the connection.
+  /// Malformed input, each with the error response that precedes the disconnect.
   private static let broken: [(bytes: [UInt8], answer: String)] = [
     (
       [0x42, 0, 0, 1, 5, 0, 0, 0, 0],
@@ -102,7 +102,7 @@ import WideColumnFamily
     #expect(try run("SELECT key FROM system.local", from: other) == "rows | key=local")
   }
 
-  /// Requests that are wrong in themselves, on a connection that goes on.
+  /// Invalid requests that get an error but leave the connection open.
   private static let wrong: [(bytes: [UInt8], answer: String)] = [
     (message(.query), "error a Invalid QUERY message: unexpected end of data"),
     (startup(), "error a Invalid STARTUP message: the connection is already initialized"),
@@ -235,7 +235,7 @@ import WideColumnFamily
   }
 
   @Test func `checksums of frames are those of the specification`() throws {
-    // Sent by the Python driver: OPTIONS in a frame of its own.
+    // The header checksum that the Python driver sent for a frame containing only OPTIONS.
     #expect(CQLFrame.checksum(ofHeader: 0x020009) == 0xC1C8A4)
     var frames: [UInt8] = []
     let message = [UInt8](repeating: 7, count: 300_000)

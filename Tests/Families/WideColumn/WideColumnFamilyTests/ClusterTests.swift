@@ -6,7 +6,7 @@ import WideColumnFamily
 
 @testable import Topologies
 
-/// cql on several nodes.
+/// Tests of the cql engine on a multi-node cluster.
 struct ClusterTests {
   @Test(arguments: try GoldenScript.all(in: "Scripts/Cluster"))
   func `a cluster responds as the script says`(script: GoldenScript) throws {

@@ -5,7 +5,7 @@ import Testing
 @testable import Server
 @testable import WideColumnEngine
 
-/// In CQL, only the name of a keyspace chooses a copy.
+/// In CQL, only a keyspace name selects a copy.
 struct CopyNameTests {
   @Test(arguments: [
     #"CREATE TABLE k.t ("a@x" int PRIMARY KEY, b frozen<"c@x">)"#, #"SELECT * FROM k."t@x""#,

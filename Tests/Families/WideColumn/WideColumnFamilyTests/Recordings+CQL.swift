@@ -1,8 +1,8 @@
 import ServerKit
 
-/// What DataStax's driver for Python 3.30.1 has sent on the connection of a session: a keyspace, a
-/// table, a prepared statement, a batch, two pages, a lightweight transaction, a slip, the end.
-/// Questions about the version of the schema are left out.
+/// Recorded from a session connection of the DataStax Python driver 3.30.1: a keyspace, a table, a
+/// prepared statement, a batch, two pages, a lightweight transaction, a query with a typo, and a
+/// disconnect. Schema version queries are omitted.
 extension Recordings {
   static let cassandra4 = [
     """
@@ -61,7 +61,7 @@ extension Recordings {
     """,
   ]
 
-  /// Version 5: in frames behind the second message.
+  /// Protocol version 5. All messages after the second are wrapped in frames.
   static let cassandra5 = [
     """
     BQAAAAUAAAAA

@@ -8,7 +8,7 @@ import WideColumnFamily
 @testable import Simulation
 @testable import Topologies
 
-/// A cql ring at QUORUM against one engine, while replicas miss writes and ranges move.
+/// Compares a cql ring at QUORUM with a single engine, while replicas miss writes and ranges move.
 @Suite struct RingModelTests {
   private static let schema = [
     "CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};",
@@ -47,7 +47,7 @@ import WideColumnFamily
         let single = try ClusterBench(wideColumnFamily, nil)
         for line in Self.schema { _ = (ring.run(line), single.run(line)) }
         for round in 0..<6 {
-          // One replica misses this round's writes. Ranges move in the others.
+          // In two of three rounds, one replica misses the writes. In the third, ranges move.
           let away = round % 3 == 2 ? nil : 2 + random.below(3)
           let faults = away.map { ["\\partition n\($0)", "\\advance 40s"] }
           for line in faults ?? [round == 2 ? "\\join" : "\\leave n5"] { _ = ring.run(line) }

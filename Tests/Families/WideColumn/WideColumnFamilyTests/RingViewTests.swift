@@ -34,7 +34,7 @@ import WideColumnFamily
     return try #require(snapshot as? View)
   }
 
-  /// Nil if the claim has no experiment.
+  /// Runs the claim's experiment. Returns nil if it has none.
   private func prove(_ claim: Claim?, on bench: ClusterBench) throws -> Proof? {
     guard let claim, case .experiment(let experiment) = claim.basis else { return nil }
     return try bench.host.run(experiment, for: claim.words, brief: Renderer.brief)

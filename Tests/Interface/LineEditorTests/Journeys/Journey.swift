@@ -1,13 +1,13 @@
 import TestKit
 import Testing
 
-/// What a person does at the prompt, and what must be on the screen then.
+/// An end-to-end scenario: user input at the prompt and the expected screen contents.
 struct Journey: CustomTestStringConvertible, Sendable {
   var name: String
   var columns = 60
   var rows = 16
   var environment: [String: String] = [:]
-  /// Lines of the history file before the program starts.
+  /// The initial lines of the history file.
   var history: [String] = []
   var backgroundAnswer: String?
   var steps: [Step]
@@ -18,15 +18,15 @@ struct Journey: CustomTestStringConvertible, Sendable {
     case type(String)
     case paste(String)
     case resize(columns: Int, rows: Int)
-    /// A text somewhere on the screen.
+    /// Expects the text somewhere on the screen.
     case see(String)
-    /// A text that must not be on the screen, once it has settled.
+    /// Expects the text to be absent once the screen is stable.
     case absent(String)
-    /// The row of the cursor, with `▏` at the cursor.
+    /// Expects the cursor's row, with `▏` at the cursor.
     case cursor(String)
-    /// All rows from the top; the rest is empty.
+    /// Expects these rows from the top, and the remaining rows to be empty.
     case screen([String])
-    /// Everything that was shown, with what has left at the top, ends in these lines.
+    /// Expects the output, including scrollback, to end with these lines.
     case transcript([String])
     case style(String, String)
     case exit(Int32)

@@ -38,7 +38,7 @@ import Testing
     Issue.record(Comment(rawValue: text))
   }
 
-  /// - Returns: what is not as it should be.
+  /// - Returns: a failure message, or nil if the step succeeded.
   private func perform(_ step: Journey.Step, at terminal: PseudoTerminal) -> String? {
     switch step {
     case .type(let text): terminal.send(text)
@@ -72,7 +72,7 @@ import Testing
     close(descriptor)
   }
 
-  /// The demonstration program, beside the test program.
+  /// The path of the demo program, which is in the same directory as the test executable.
   private static let program: String = {
     var path = [CChar](repeating: 0, count: 4096)
     let count = readlink("/proc/self/exe", &path, path.count - 1)

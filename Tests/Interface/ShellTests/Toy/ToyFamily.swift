@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// A small family that has what the shell must cope with, and nothing else: line- or `;`-ended
-/// statements,
-/// quotes over several lines, waits, messages, sessions with state, a log, randomness, deadlines.
+/// A minimal engine family with only the features that the shell must handle: statements ended by a
+/// newline or `;`, multi-line quotes, waits, messages, stateful sessions, a log, randomness and
+/// deadlines.
 ///
 ///     set K V · get K · del K · keys · incr K · draw · expire K MS · take K [MS] ·
 ///     say SESSION TEXT
@@ -41,7 +41,8 @@ final class ToyEngine: Engine {
   let family: String
   let log: any DiskFile
   private(set) var entries: [String: Entry] = [:]
-  /// Of the entries that expire, so that a statement does not visit the others.
+  /// The expiry time of each entry that has one, so that a statement need not visit the other
+  /// entries.
   private var expirations: [String: Int64] = [:]
   var sessions: [String: ToySession] = [:]
   var waiters: [Waiter] = []
@@ -144,7 +145,7 @@ final class ToyEngine: Engine {
     unsyncedCount = 0
   }
 
-  // Changes.
+  // MARK: - Writes
 
   func put(_ key: String, _ entry: Entry) {
     (entries[key], expirations[key]) = (entry, entry.expiresAt)
